@@ -1,7 +1,6 @@
 package org.clusterwright.apply;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +14,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.Fingerprint;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.text.TextBytes;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.live.Place;
 
@@ -54,11 +54,7 @@ public record SavedPlan(String format, int formatVersion, String id, Place place
 		if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
 			return Optional.empty();
 		}
-		byte[] bytes = Files.readAllBytes(file);
-		// A Windows shell writes UTF-16 with a byte order mark.
-		boolean isWide = bytes.length > 1 && (bytes[0] == -1 && bytes[1] == -2 || bytes[0] == -2 && bytes[1] == -1);
-		String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-				.replaceFirst("^\ufeff", "").strip();
+		String text = TextBytes.of(Files.readAllBytes(file)).lenient().strip();
 		if (!text.startsWith("{")) {
 			return Optional.empty();
 		}

@@ -3,8 +3,12 @@ package org.clusterwright.core.bundle;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.nio.file.attribute.FileTime;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.clusterwright.core.output.write.FlushedDirectory;
 import org.eclipse.core.runtime.IProgressMonitor;
 
@@ -14,35 +18,31 @@ import org.eclipse.core.runtime.IProgressMonitor;
  */
 public final class Tarball {
 	private static final int DIRECTORY_MODE = 0755;
-	private static final String LONG_NAME = "././@LongLink";
 
-	private final GzipStream gzip;
+	private final GzipMembers gzip;
+	private final TarArchiveOutputStream tar;
 	private final DeflatedFiles deflated;
 	private final ReadFiles read;
 	private final long time;
 
-	private Tarball(GzipStream gzip, DeflatedFiles deflated, ReadFiles read, long time) {
+	private Tarball(GzipMembers gzip, DeflatedFiles deflated, ReadFiles read, long time) {
 		this.gzip = gzip;
 		this.deflated = deflated;
 		this.read = read;
 		this.time = time;
+		tar = new TarArchiveOutputStream(gzip, TarConstants.DEFAULT_RCDSIZE, StandardCharsets.UTF_8.name());
+		tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+		tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
 	}
 
-	/** @param time of all files, in seconds since 1970 */
-	public static void write(OutputStream out, Bundle bundle, long time, IProgressMonitor monitor) throws IOException {
-		write(out, bundle, time, new DeflatedFiles(), monitor);
-	}
-
-	/** The same bytes, sooner if other archives were written with the same {@code deflated}. */
-	public static void write(OutputStream out, Bundle bundle, long time, DeflatedFiles deflated, IProgressMonitor monitor) throws IOException {
-		write(out, bundle, time, deflated, new ReadFiles(), monitor);
-	}
-
-	/** Sooner still for the entries that {@code read} has made. */
+	/**
+	 * It is done sooner if other archives were written with the same {@code deflated}, and for the entries that {@code read} has made.
+	 *
+	 * @param time of all files, in seconds since 1970
+	 */
 	public static void write(OutputStream out, Bundle bundle, long time, DeflatedFiles deflated, ReadFiles read,
 			IProgressMonitor monitor) throws IOException {
-		GzipStream gzip = new GzipStream(out);
-		Tarball tarball = new Tarball(gzip, deflated, read, time);
+		Tarball tarball = new Tarball(new GzipMembers(out), deflated, read, time);
 		tarball.directory(bundle.top());
 		for (String directory : bundle.directories()) {
 			tarball.directory(bundle.top() + "/" + directory);
@@ -51,37 +51,38 @@ public final class Tarball {
 			FlushedDirectory.checkCancelled(monitor);
 			tarball.file(bundle.top() + "/" + entry.path(), entry);
 		}
-		gzip.write(new byte[2 * TarHeader.RECORD]);
-		gzip.finish();
+		tarball.tar.close();
 	}
 
 	private void directory(String path) throws IOException {
-		put(path + "/", TarHeader.DIRECTORY, DIRECTORY_MODE, 0);
+		put(path + "/", TarConstants.LF_DIR, DIRECTORY_MODE, 0);
+		tar.closeArchiveEntry();
 	}
 
 	private void file(String path, BundleEntry entry) throws IOException {
-		put(path, TarHeader.FILE, entry.mode(), entry.size());
-		Optional<byte[]> blocks = deflated.of(entry);
-		if (blocks.isPresent()) {
-			gzip.insert(blocks.get(), entry.size());
-		}
+		put(path, TarConstants.LF_NORMAL, entry.mode(), entry.size());
+		Optional<byte[]> member = deflated.of(entry);
 		// Packages are compressed already, and gigabytes of images would take minutes.
-		entry.writeTo(entry.content() instanceof BundleEntry.Content.OnDisk ? gzip.stored() : gzip, read);
-		pad(entry.size());
-	}
-
-	private void put(String path, char type, int mode, long size) throws IOException {
-		byte[] name = path.getBytes(StandardCharsets.UTF_8);
-		if (name.length >= TarHeader.NAME_BYTES) {
-			byte[] link = LONG_NAME.getBytes(StandardCharsets.UTF_8);
-			gzip.write(TarHeader.of(link, TarHeader.LONG_NAME, 0644, name.length + 1L, time));
-			gzip.write(Arrays.copyOf(name, name.length + 1));
-			pad(name.length + 1L);
+		boolean isStored = entry.content() instanceof BundleEntry.Content.OnDisk;
+		if (member.isPresent()) {
+			gzip.insert(member.get());
+		} else if (isStored) {
+			gzip.store();
 		}
-		gzip.write(TarHeader.of(name, type, mode, size, time));
+		entry.writeTo(tar, read);
+		tar.closeArchiveEntry();
+		if (member.isPresent() || isStored) {
+			gzip.compress();
+		}
 	}
 
-	private void pad(long written) throws IOException {
-		gzip.write(new byte[Math.floorMod(-written, TarHeader.RECORD)]);
+	private void put(String path, byte type, int mode, long size) throws IOException {
+		TarArchiveEntry header = new TarArchiveEntry(path, type);
+		header.setMode(mode);
+		header.setSize(size);
+		header.setIds(0, 0);
+		header.setNames("root", "root");
+		header.setModTime(FileTime.from(time, TimeUnit.SECONDS));
+		tar.putArchiveEntry(header);
 	}
 }

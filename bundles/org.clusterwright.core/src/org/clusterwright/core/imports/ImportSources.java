@@ -102,9 +102,17 @@ public final class ImportSources {
 			throw new IOException(name + (ArchiveSource.isArchive(content) ? " is an archive; unpack its cib.xml"
 					: " is larger than the limit of " + (LargeCib.MAX_BYTES >> 19) + " MiB"));
 		}
-		String text = SourceText.of(content);
+		String text = text(name, content);
 		int end = text.indexOf("</cib>");
 		return end < 0 ? text : text.substring(Math.clamp(text.indexOf("<cib"), 0, end), end + "</cib>".length());
+	}
+
+	private static String text(String source, byte[] content) throws IOException {
+		try {
+			return SourceText.of(content);
+		} catch (IOException e) {
+			throw new IOException(source + ": " + e.getMessage(), e);
+		}
 	}
 
 	/** Whether an import would read a file: one of a format that it knows, or the text of pcs or crmsh. */
@@ -130,7 +138,7 @@ public final class ImportSources {
 		if (tooLarge.isPresent()) {
 			throw new IOException(source + " is " + tooLarge.get());
 		}
-		FoundFile file = new FoundFile(source, path, node, SourceText.of(content), true);
+		FoundFile file = new FoundFile(source, path, node, text(source, content), true);
 		return !tree.hasSkippedStatus() ? List.of(file) : List.of(file,
 				new FoundFile(file.name() + " (status)", file.path(), file.node(), "", true, file.root(), Optional.of(LargeCib.STATUS_SKIPPED)));
 	}

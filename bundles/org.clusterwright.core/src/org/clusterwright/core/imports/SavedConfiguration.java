@@ -17,6 +17,7 @@ import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.TextBytes;
 import org.clusterwright.model.text.VisibleText;
 
 /** The configuration files that were handed over beside logs, and what is certainly wrong in them. */
@@ -139,7 +140,7 @@ public final class SavedConfiguration {
 				bytes = LargeCib.withoutStatus(bytes);
 			}
 			if (SourceTree.whyTooLarge(bytes).isEmpty()) {
-				files.add(new FoundFile(name, place.path(), Optional.empty(), SourceText.of(bytes),
+				files.add(new FoundFile(name, place.path(), Optional.empty(), TextBytes.of(bytes).lenient(),
 						!ON_MACHINE.matcher("/" + name).find(), place.root(), Optional.empty()));
 			}
 		});

@@ -149,7 +149,13 @@ final class SourceTree {
 			skip(entry, whyTooLarge(content).get());
 			return;
 		}
-		String text = SourceText.of(content);
+		String text;
+		try {
+			text = SourceText.of(content);
+		} catch (IOException e) {
+			skip(entry, e.getMessage());
+			return;
+		}
 		if (files.containsKey(entry) && !files.get(entry).text().equals(text)) {
 			skip(entry + " (earlier copy)", "the source has this file more than once; the last copy was used");
 		}

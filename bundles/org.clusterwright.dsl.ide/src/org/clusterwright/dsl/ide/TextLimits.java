@@ -1,10 +1,6 @@
 package org.clusterwright.dsl.ide;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +12,7 @@ import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.text.LineEnds;
+import org.clusterwright.model.text.TextBytes;
 
 /** What a text must be before the lexer and the recursive parser may see it. */
 public final class TextLimits {
@@ -47,36 +44,17 @@ public final class TextLimits {
 		if (bytes.length > MAX_BYTES) {
 			return new Decoded.Refused(tooLarge(bytes.length));
 		}
-		if (isUtf16(bytes)) {
-			return notUtf8(Place.START, "it is in UTF-16");
-		}
-		ByteBuffer input = ByteBuffer.wrap(bytes);
 		try {
-			String text = StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPORT).onUnmappableCharacter(CodingErrorAction.REPORT)
-					.decode(input).toString();
-			return new Decoded.Text(text.startsWith("\uFEFF") ? text.substring(1) : text);
-		} catch (CharacterCodingException e) {
-			String before = new String(bytes, 0, input.position(), StandardCharsets.UTF_8);
-			Place place = Place.in(before, before.length(), 0);
-			return notUtf8(new Place(0, 0, place.line(), place.column()),
-					"line " + place.line() + " has the byte 0x" + HexFormat.of().withUpperCase().toHexDigits(bytes[input.position()]) + ", as in Latin-1 or Windows-1252");
+			return new Decoded.Text(TextBytes.of(bytes).utf8());
+		} catch (TextBytes.NotText e) {
+			Place end = Place.in(e.before(), e.before().length(), 0);
+			return new Decoded.Refused(new Finding(Code.TEXT_NOT_UTF8, Code.TEXT_NOT_UTF8.severity(), new Place(0, 0, end.line(), end.column()), List.of(e.getMessage())));
 		}
-	}
-
-	/** By its byte order mark, or by the zero bytes between its first letters. */
-	public static boolean isUtf16(byte[] bytes) {
-		String start = new String(bytes, 0, Math.min(bytes.length, 8), StandardCharsets.ISO_8859_1);
-		return start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff") || start.matches("(?:[\\s!-~]\0){4}|(?:\0[\\s!-~]){4}");
 	}
 
 	/** The bytes of an edited text, with a byte order mark if the file had one. */
 	public static byte[] encode(String text, byte[] before) {
-		boolean marked = new String(before, 0, Math.min(before.length, 3), StandardCharsets.UTF_8).equals("\uFEFF");
-		return (marked ? "\uFEFF" + text : text).getBytes(StandardCharsets.UTF_8);
-	}
-
-	private static Decoded notUtf8(Place place, String why) {
-		return new Decoded.Refused(new Finding(Code.TEXT_NOT_UTF8, Code.TEXT_NOT_UTF8.severity(), place, List.of(why)));
+		return (TextBytes.of(before).isMarked() ? "\uFEFF" + text : text).getBytes(StandardCharsets.UTF_8);
 	}
 
 	/** The one finding that keeps the text from being parsed, if there is one. */

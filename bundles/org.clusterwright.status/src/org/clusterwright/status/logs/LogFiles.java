@@ -32,6 +32,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorInputStream;
 import org.clusterwright.core.files.UntrustedTar;
+import org.clusterwright.model.text.TextBytes;
 
 /**
  * Finds the logs in files, folders and archives (tar, zip, gzip, bzip2, xz: what {@code logrotate}, {@code sosreport} and {@code crm report} make). In folders and archives a log is what
@@ -274,12 +275,12 @@ public final class LogFiles implements Closeable {
 	}
 
 	private static boolean isCib(String name, byte[] head, boolean named) {
-		return (named || name.endsWith("/cib.xml")) && new String(head, StandardCharsets.UTF_8).matches("(?s)\uFEFF?\\s*(?:<\\?xml[^>]*>\\s*)?<cib[\\s>].*");
+		return (named || name.endsWith("/cib.xml")) && TextBytes.of(head).lenient().matches("(?s)\\s*(?:<\\?xml[^>]*>\\s*)?<cib[\\s>].*");
 	}
 
 	private void addCib(String name, InputStream xml) throws IOException {
 		if (cib.isEmpty()) {
-			cib = Optional.of(new Cib(name, new String(xml.readNBytes(MAX_CIB_BYTES), StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "")));
+			cib = Optional.of(new Cib(name, TextBytes.of(xml.readNBytes(MAX_CIB_BYTES)).lenient()));
 		}
 	}
 

@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+
+import org.clusterwright.model.text.TextBytes;
 
 /**
  * A log that was saved from a terminal, pasted or converted, as plain lines of syslog. Its first lines decide whether a
@@ -35,14 +36,14 @@ final class UntidyLog extends InputStream {
 
 	/** @param isNamed whether the user gave it as a log; any other text without dates is not taken for one */
 	UntidyLog(InputStream saved, byte[] head, boolean isNamed) {
-		in = new BufferedReader(new InputStreamReader(saved, charset(head)));
+		in = new BufferedReader(new InputStreamReader(saved, TextBytes.of(head).charset()));
 		lineEnd = endsLinesWithReturn(head) ? '\r' : '\n';
 		lines = new PastedLines(decode(head).lines().toList(), isNamed);
 	}
 
 	static boolean isOne(byte[] head, boolean isNamed) {
-		boolean isRecoded = !charset(head).equals(StandardCharsets.UTF_8) || head.length > 2 && head[0] == (byte) 0xEF
-				|| endsLinesWithReturn(head);
+		// Zero bytes are dropped, which makes UTF-16 without a mark readable too.
+		boolean isRecoded = TextBytes.of(head).isMarked() || head.length > 1 && head[1] == 0 || endsLinesWithReturn(head);
 		String text = decode(head);
 		isRecoded |= new String(head, StandardCharsets.UTF_8).lines().anyMatch(line -> !plain(line).equals(line));
 		List<String> all = text.replace("\0", "").lines().toList();
@@ -84,17 +85,7 @@ final class UntidyLog extends InputStream {
 	}
 
 	static String decode(byte[] saved) {
-		return plain(new String(saved, charset(saved))).replaceAll("\r\r?\n|\r", "\n");
-	}
-
-	private static Charset charset(byte[] head) {
-		if (head.length < 4) {
-			return StandardCharsets.UTF_8;
-		}
-		boolean isLittle = head[0] == (byte) 0xFF && head[1] == (byte) 0xFE
-				|| head[0] != 0 && head[1] == 0 && head[2] != 0 && head[3] == 0;
-		return isLittle ? StandardCharsets.UTF_16LE
-				: head[0] == (byte) 0xFE && head[1] == (byte) 0xFF ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
+		return plain(TextBytes.of(saved).lenient()).replaceAll("\r\r?\n|\r", "\n");
 	}
 
 	private static String plain(String saved) {

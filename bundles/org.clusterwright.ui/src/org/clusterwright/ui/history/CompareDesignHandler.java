@@ -2,9 +2,6 @@ package org.clusterwright.ui.history;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +14,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.dsl.ide.TextLimits;
+import org.clusterwright.model.text.TextBytes;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.commands.AbstractHandler;
@@ -51,7 +49,7 @@ public final class CompareDesignHandler extends AbstractHandler {
 			dialog.setFilterPath(file.getLocation().removeLastSegments(1).toOSString());
 			Optional.ofNullable(dialog.open()).map(Path::of).ifPresent(other -> VersionsInput.open(page, file, text,
 					() -> List.of(new Baseline(other.getFileName().toString(),
-							read(Files.newInputStream(other), StandardCharsets.UTF_8.name())))));
+							read(Files.newInputStream(other))))));
 		}));
 		return null;
 	}
@@ -59,9 +57,9 @@ public final class CompareDesignHandler extends AbstractHandler {
 	/** The newest first, without those that the editor shows. If there is no other, the file itself. */
 	private static List<Baseline> saves(IFile file, String shown) throws CoreException, IOException {
 		List<Baseline> saves = new ArrayList<>(
-				List.of(save(file.getLocalTimeStamp(), read(file.getContents(true), file.getCharset()))));
+				List.of(save(file.getLocalTimeStamp(), read(file.getContents(true)))));
 		for (IFileState state : file.getHistory(null)) {
-			saves.add(save(state.getModificationTime(), read(state.getContents(), file.getCharset())));
+			saves.add(save(state.getModificationTime(), read(state.getContents())));
 		}
 		List<Baseline> others = new ArrayList<>();
 		for (int i = 0; i < saves.size(); i++) {
@@ -79,16 +77,15 @@ public final class CompareDesignHandler extends AbstractHandler {
 		return new Baseline(NLS.bind(HistoryMessages.saved, TIME.format(Instant.ofEpochMilli(millis))), text);
 	}
 
-	private static String read(InputStream content, String charset) throws IOException {
+	private static String read(InputStream content) throws IOException {
 		try (content) {
 			byte[] bytes = content.readNBytes(TextLimits.MAX_BYTES + 1);
 			if (bytes.length > TextLimits.MAX_BYTES) {
 				throw new IOException(HistoryMessages.tooLarge);
 			}
-			return Charset.forName(charset).newDecoder().decode(ByteBuffer.wrap(bytes)).toString()
-					.replaceFirst("^\ufeff", "");
-		} catch (CharacterCodingException e) {
-			throw new IOException(NLS.bind(HistoryMessages.encoding, charset), e);
+			return TextBytes.of(bytes).utf8();
+		} catch (TextBytes.NotText e) {
+			throw new IOException(NLS.bind(HistoryMessages.encoding, "UTF-8"), e);
 		}
 	}
 }

@@ -172,9 +172,9 @@ class TypedSlipsTest {
 
 	@Test
 	void anotherEncodingIsNamed() {
-		for (String text : List.of(GOOD, "\ufeff" + GOOD)) {
-			assertTrue(refusal(text.getBytes(StandardCharsets.UTF_16LE)).message().contains("UTF-16"));
-		}
+		assertTrue(refusal(("\ufeff" + GOOD).getBytes(StandardCharsets.UTF_16LE)).message().contains("UTF-16"));
+		String unmarked = new String(GOOD.getBytes(StandardCharsets.UTF_16LE), StandardCharsets.UTF_8);
+		assertTrue(TextLimits.check(unmarked).orElseThrow().message().contains("UTF-16"));
 		Finding latin = refusal(GOOD.replace("Main", "B\u00fcro").getBytes(StandardCharsets.ISO_8859_1));
 		assertTrue(latin.place().line() == 5 && latin.message().contains("0xFC"), latin.message());
 	}

@@ -1,7 +1,6 @@
 package org.clusterwright.core.bundle.packing;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import org.clusterwright.formats.setup.UpdateScript;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.TextBytes;
 
 /**
  * What a node has installed: its copy of dpkg's status, or the output of {@code rpm -qa}.
@@ -35,7 +35,7 @@ public record InstalledList(String text, List<String> packages) {
 		if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
 			throw new IOException(file + " is not a file with a list of packages" + advice);
 		}
-		List<String> lines = decode(Files.readAllBytes(file)).lines().map(String::stripTrailing).toList();
+		List<String> lines = TextBytes.of(Files.readAllBytes(file)).lenient().replace("\0", "").lines().map(String::stripTrailing).toList();
 		boolean hasRpm = Stacks.named(stack).packaging().format() == Packaging.Format.RPM;
 		InstalledList list = hasRpm ? ofRpm(lines) : ofDpkg(lines);
 		if (list.packages.isEmpty()) {
@@ -50,13 +50,6 @@ public record InstalledList(String text, List<String> packages) {
 			throw new IOException(file + " is not from an x86-64 node; only their updates can be collected");
 		}
 		return list;
-	}
-
-	/** PowerShell saves a command's output as UTF-16, and editors may put a byte order mark before UTF-8. */
-	private static String decode(byte[] bytes) {
-		boolean isUtf16 = bytes.length > 1 && (bytes[0] == (byte) 0xff || bytes[0] == (byte) 0xfe);
-		return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "")
-				.replace("\0", "");
 	}
 
 	private static InstalledList ofRpm(List<String> lines) {

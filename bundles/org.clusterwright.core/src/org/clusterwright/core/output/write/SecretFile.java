@@ -5,9 +5,7 @@ import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.text.TextBytes;
 import org.clusterwright.model.values.Spelling;
 import org.clusterwright.remote.local.LocalFiles;
 
@@ -128,15 +126,15 @@ public final class SecretFile implements SecretSource {
 		if (bytes.length > MAX_BYTES) {
 			throw new IOException(file + " is larger than " + MAX_BYTES + " bytes, too large for a secrets file");
 		}
-		if (TextLimits.isUtf16(bytes)) {
-			throw new IOException(file + " is in UTF-16; save it as UTF-8");
-		}
-		ByteBuffer input = ByteBuffer.wrap(bytes);
 		try {
-			return withoutMark(StandardCharsets.UTF_8.newDecoder().decode(input).toString());
-		} catch (CharacterCodingException e) {
-			int line = new String(bytes, 0, input.position(), StandardCharsets.UTF_8).split(LINE_END, -1).length;
-			throw new IOException(file + " is not valid UTF-8 in line " + line + "; save it as UTF-8", e);
+			String text = TextBytes.of(bytes).utf8();
+			if (text.indexOf('\0') >= 0) {
+				throw new IOException(file + " has NUL bytes, as in UTF-16; save it as UTF-8");
+			}
+			return text;
+		} catch (TextBytes.NotText e) {
+			// The byte is a part of a password.
+			throw new IOException(file + (e.before().isEmpty() && TextBytes.of(bytes).isMarked() ? " is in UTF-16" : " is not valid UTF-8 in line " + e.before().split(LINE_END, -1).length) + "; save it as UTF-8");
 		}
 	}
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.clusterwright.core.files.FileReplacement;
+import org.clusterwright.model.text.TextBytes;
 import org.clusterwright.ui.Messages;
 import org.eclipse.core.filebuffers.IPersistableAnnotationModel;
 import org.eclipse.core.filebuffers.ITextFileBuffer;
@@ -69,17 +70,14 @@ public final class DesignDocuments extends TextFileDocumentProvider {
 		buffer.revert(progress.split(2));
 	}
 
-	/** What the file says now, whatever its document says; absent where it cannot be read in the document's encoding. */
+	/** What the file says now, whatever its document says; absent where it is not UTF-8. */
 	Optional<String> onDisk(IEditorInput input) {
 		FileInfo info = getFileInfo(input);
 		if (info == null || info.fTextFileBuffer == null) {
 			return Optional.empty();
 		}
 		try (InputStream in = info.fTextFileBuffer.getFileStore().openInputStream(EFS.NONE, null)) {
-			byte[] bytes = in.readAllBytes();
-			int mark = bytes.length >= BYTE_ORDER_MARK.length && Arrays.equals(bytes, 0, BYTE_ORDER_MARK.length, BYTE_ORDER_MARK, 0, BYTE_ORDER_MARK.length) ? BYTE_ORDER_MARK.length : 0;
-			Charset charset = Charset.forName(info.fTextFileBuffer.getEncoding());
-			return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes, mark, bytes.length - mark)).toString());
+			return Optional.of(TextBytes.of(in.readAllBytes()).utf8());
 		} catch (CoreException | IOException | IllegalArgumentException e) {
 			return Optional.empty();
 		}
