@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.clusterwright.core.output.plan.Planner;
-import org.clusterwright.core.editing.session.Background;
 import org.clusterwright.core.editing.session.ClusterSession;
+import org.clusterwright.core.output.plan.Planner;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.eclipse.jface.text.Document;
 import org.eclipse.lsp4j.ClientCapabilities;
@@ -80,9 +80,12 @@ public final class EditBench {
 			return null;
 		});
 		ClusterLanguage language = new ClusterLanguage();
+		ExecutorService pool = Executors.newCachedThreadPool();
 		time(fromDesktop, () -> ui.submit(() -> {
 			session = new ClusterSession(document, () -> language, new Planner(), (_, _, _) -> List.of(),
-					Background.on(Executors.newCachedThreadPool()), ui, System.err::println);
+					(pause, work) -> CompletableFuture.delayedExecutor(pause, TimeUnit.MILLISECONDS, pool)
+					.execute(work),
+					ui, System.err::println);
 			session.addListener(snapshot -> fromDesktop
 					.add(snapshot.findings().stream().map(finding -> finding.code().id()).toList()));
 		}));

@@ -14,7 +14,7 @@ public final class EmptyGuard implements MethodMutatorFactory {
 		return new MethodVisitor(Opcodes.ASM9, next) {
 			@Override
 			public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-				if (name.equals("<init>") && owner.matches(".*/(Check|Attempt)")
+				if (name.equals("<init>") && owner.matches(".*/(Check|RevertibleActions)")
 						&& context.shouldMutate(context.registerMutation(EmptyGuard.this, "emptied " + owner))) {
 					// The list is the last argument of a Check, and the last but one of an Attempt.
 					int reach = owner.endsWith("Check") ? Opcodes.NOP : Opcodes.SWAP;

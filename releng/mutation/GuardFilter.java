@@ -26,7 +26,7 @@ public final class GuardFilter implements MutationInterceptorFactory, MutationIn
 			"progress", "reboots", "share", "text", "warn", "warnOfData", "warnOfLoss", "warnOfUnreadFiles",
 			"StepBuilder.note", "Draft.note");
 	/** Likewise those that keep the forecast, write out a CIB, or find out after a push what has not started. */
-	private static final Set<String> BOOKKEEPING = Set.of("Forecast.note", "StartNodes.forecastReturn",
+	private static final Set<String> BOOKKEEPING = Set.of("PredictedCluster.note", "StartNodes.forecastReturn",
 			"Standby.withoutTransient", "CibPush.file", "CibPush.idle", "CibPush.awaitsPromotion");
 	private static final String JOB_GUARDS = "(refuse|require|check|await).*|add.*Check|forEach";
 
@@ -64,7 +64,7 @@ public final class GuardFilter implements MutationInterceptorFactory, MutationIn
 	private static boolean isLeftOut(String owner, String method) {
 		String qualified = owner.replaceFirst(".*/", "") + "." + method;
 		return WORDS.contains(method) || WORDS.contains(qualified) || BOOKKEEPING.contains(qualified)
-				|| owner.endsWith("/WayBackReport");
+				|| owner.endsWith("/MoveRevertReport");
 	}
 
 	/** A lambda has mutants of its own, unlike a method reference. */

@@ -1,4 +1,4 @@
-"""New subnets for a running cluster. Apply logs in over the clients' network, also when that is the one that changes."""
+"""New subnets for a running cluster. Apply logs in over the clients' network, also when that one changes."""
 from changes import Change
 from design import Design, Network
 from host import Failure

@@ -22,34 +22,34 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
-import org.clusterwright.apply.plan.CargoSteps;
 import org.clusterwright.apply.plan.ChangePlanner;
-import org.clusterwright.apply.plan.Membership;
+import org.clusterwright.apply.plan.CollectedSteps;
+import org.clusterwright.apply.plan.MembershipSteps;
 import org.clusterwright.apply.plan.StackUpgrade;
 import org.clusterwright.apply.review.Reviewer;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.ClusterLock;
 import org.clusterwright.apply.run.Journal;
-import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.run.Preconditions;
-import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.state.NodeSecrets;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
-import org.clusterwright.core.bundle.export.CargoFolder;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.export.CollectedFolder;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.Collector;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.output.write.SecretSource;
@@ -111,7 +111,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private Set<Skip> skipped = Set.of();
 	private List<String> without = List.of();
 	private List<String> leftFiles = List.of();
-	private Optional<Cargo> cargo = Optional.empty();
+	private Optional<CollectedItems> collected = Optional.empty();
 	private String copy = "";
 	private boolean plansUpgrade;
 	private ClientOptions clients = ClientOptions.USUAL;
@@ -154,17 +154,17 @@ public final class ClusterChanges implements AutoCloseable {
 		if (!Collector.supports(stack.name())) {
 			throw new IOException("apply installs no packages with the stack " + stack.name());
 		}
-		cargo = Optional.of(CargoFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan())));
+		collected = Optional.of(CollectedFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan())));
 	}
 
 	private String buildQuestions(Design design, String node) {
 		Set<Skip> unasked = new HashSet<>(skipped);
-		if (cargo.filter(Cargo::hasPackages).isPresent()) {
+		if (collected.filter(CollectedItems::hasPackages).isPresent()) {
 			// The repositories may be out of reach.
 			unasked.add(Skip.PACKAGES);
 		}
 		return BuildProbe.questions(design, node, unasked)
-				+ cargo.map(folder -> CargoSteps.question(design, node, folder)).orElse("");
+				+ collected.map(folder -> CollectedSteps.question(design, node, folder)).orElse("");
 	}
 
 	private List<DesignNode> asked(Design design) {
@@ -218,7 +218,7 @@ public final class ClusterChanges implements AutoCloseable {
 		}
 		Design design = given.on(state);
 		Optional<Design> previous = known.isPresent() ? known : previous(design, state);
-		List<DesignNode> leaving = Membership.leavingNodes(design, previous, state);
+		List<DesignNode> leaving = MembershipSteps.leavingNodes(design, previous, state);
 		Set<String> oldPaths = new TreeSet<>();
 		previous.filter(old -> old != design).ifPresent(old -> design.nodeNames().forEach(node -> old.files(node)
 				.stream().map(Design::target).filter(path -> design.file(node, path).isEmpty())
@@ -288,7 +288,7 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private Proposal plan(Draft.Inputs surveyed, int rollback) throws IOException {
-		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(cargo);
+		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(collected);
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
 				rollback, copy);
 	}
@@ -309,7 +309,7 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	/** @throws Refusal if it does not start. Once it has, a failure is in the outcome. */
-	public Outcome apply(Proposal proposal, Set<Consent> consents, Progress progress) throws IOException {
+	public ApplyOutcome apply(Proposal proposal, Set<Consent> consents, ApplyProgress progress) throws IOException {
 		ChangePlan plan = proposal.plan();
 		if (!plan.obstacles().isEmpty()) {
 			throw Refusal.of(plan.refusals());
@@ -330,7 +330,7 @@ public final class ClusterChanges implements AutoCloseable {
 		Survey fresh = new Survey(shells, place, node -> storageQuestions(design, node));
 		Preconditions checks = new Preconditions(asked(design).stream().map(DesignNode::name).toList(),
 				() -> fresh.of(design, asked(design), List.of()));
-		Outcome outcome = new PlanRun(shells, proposal, progress, readBack, checks).checking(clients).run(() -> {
+		ApplyOutcome outcome = new PlanRun(shells, proposal, progress, readBack, checks).checking(clients).run(() -> {
 			// The user may have taken a while to answer.
 			Proposal now = plan(surveyAgain(proposal), proposal.rollback());
 			if (!now.plan().obstacles().isEmpty()) {
@@ -348,7 +348,7 @@ public final class ClusterChanges implements AutoCloseable {
 		if (practice.isPresent() && outcome.failure().isEmpty()) {
 			practice.get().applied(design.practice().orElseThrow());
 		}
-		return new ReloadWayBack(this, progress).after(proposal, outcome);
+		return new ReloadRevert(this, progress).after(proposal, outcome);
 	}
 
 	private Draft.Inputs surveyAgain(Proposal proposal) throws IOException {
@@ -378,7 +378,7 @@ public final class ClusterChanges implements AutoCloseable {
 		if (other.isPresent()) {
 			throw new Refusal(RefusalCode.LOCKED, "the lock's ID is not " + id + ". " + other.get().sentence());
 		}
-		ClusterLock.breakLock(shells, state.nodes().stream().map(NodeState::name).toList(), id);
+		ClusterLock.breakLock(shells, state.nodes().stream().map(SurveyedNode::name).toList(), id);
 	}
 
 	/** Oldest first. */
@@ -406,14 +406,14 @@ public final class ClusterChanges implements AutoCloseable {
 	private List<String> reachable(Design design) throws IOException {
 		Draft.Inputs inputs = surveyWithoutStorage(design);
 		Draft draft = new Draft(inputs);
-		for (NodeState node : inputs.state().nodes()) {
+		for (SurveyedNode node : inputs.state().nodes()) {
 			Optional<String> other = draft.clusterName(node).filter(name -> !name.equals(design.name()));
 			if (other.isPresent()) {
 				throw new Refusal(RefusalCode.WRONG_MACHINE,
 						node.name() + " belongs to the cluster " + other.get() + ", not to " + design.name());
 			}
 		}
-		return inputs.state().nodes().stream().map(NodeState::name).toList();
+		return inputs.state().nodes().stream().map(SurveyedNode::name).toList();
 	}
 
 	/**

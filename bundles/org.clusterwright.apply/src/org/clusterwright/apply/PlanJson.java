@@ -12,11 +12,11 @@ import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Consequences;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepConsequences;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
@@ -101,7 +101,7 @@ public final class PlanJson {
 		return json;
 	}
 
-	private static void add(Consequences consequences, JsonObject json) {
+	private static void add(StepConsequences consequences, JsonObject json) {
 		json.add("deletes", GSON.toJsonTree(consequences.deletedServices()));
 		json.add("deletesParts", GSON.toJsonTree(consequences.deletedParts()));
 		json.add("starts", GSON.toJsonTree(consequences.started()));

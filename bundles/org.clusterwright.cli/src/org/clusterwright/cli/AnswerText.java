@@ -3,8 +3,8 @@ package org.clusterwright.cli;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.Move;
-import org.clusterwright.status.incidents.Verdict;
 import org.clusterwright.status.logs.LogMoment;
 
 /** A diagnosis as text that fits one screen: how things stand, what is still wrong, earlier incidents, and moves. */
@@ -47,7 +47,7 @@ final class AnswerText {
 		return text.lines;
 	}
 
-	private void section(String title, List<Verdict> verdicts) {
+	private void section(String title, List<IncidentVerdict> verdicts) {
 		for (int i = 0; i < verdicts.size(); i++) {
 			boolean isBrief = !isWhole && lines.size() > LAST_WHOLE;
 			if (!lines.isEmpty() && lines.getLast().startsWith(" ") && (i == 0 || !hasShortened)) {
@@ -87,7 +87,7 @@ final class AnswerText {
 		}
 	}
 
-	private void verdict(Verdict verdict, boolean isBrief) {
+	private void verdict(IncidentVerdict verdict, boolean isBrief) {
 		lines.add(verdict.heading());
 		String cause = verdict.cause();
 		boolean isCut = isBrief && cause.length() > BRIEF_CAUSE && !isUnstarted(verdict);
@@ -107,7 +107,7 @@ final class AnswerText {
 	}
 
 	/** The cause of each service that still cannot start matters more than the one screen. */
-	private static boolean isUnstarted(Verdict verdict) {
+	private static boolean isUnstarted(IncidentVerdict verdict) {
 		return !verdict.isOver() && verdict.kind().equals("start-failed");
 	}
 }

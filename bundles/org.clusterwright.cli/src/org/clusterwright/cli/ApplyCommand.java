@@ -33,23 +33,23 @@ final class ApplyCommand implements Verb {
 				.text("Shows the plan, asks you, carries it out, and checks the result. A saved plan is refused if "
 						+ "the cluster has changed since it was made. After a failure or a crash, run apply again to "
 						+ "do the remaining steps. See docs/run/change.md.")
-				.with(Session::addUpgradeOption)
+				.with(ChangeSession::addUpgradeOption)
 				.with(ApplyDialog::addOptions);
 	}
 
 	@Override
 	public int run(Invocation call) throws IOException {
-		String name = Session.operand(call);
+		String name = ChangeSession.operand(call);
 		if (SshSource.isRemote(name)) {
 			throw new IOException(DesignInput.importFirst(name));
 		}
 		Optional<SavedPlan> read = SavedPlan.read(Path.of(name));
 		if (read.isEmpty()) {
-			return Session.run(call, session -> new ApplyDialog(session).run(session.design(), 0, read));
+			return ChangeSession.run(call, session -> new ApplyDialog(session).run(session.design(), 0, read));
 		}
 		SavedPlan saved = read.get();
 		ClusterLanguage language = call.language().on(StackName.of(saved.stack()).orElseThrow());
-		return Session.run(call, language, Optional.of(design(saved, language)), saved.designFile(), session -> {
+		return ChangeSession.run(call, language, Optional.of(design(saved, language)), saved.designFile(), session -> {
 			if (saved.place() != session.place()) {
 				throw new Refusal(RefusalCode.WRONG_MACHINE,
 						"this plan was made for " + saved.place() + ", and is never applied to "

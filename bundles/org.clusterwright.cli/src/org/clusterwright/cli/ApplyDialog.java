@@ -13,9 +13,9 @@ import org.clusterwright.apply.act.StandingFaults;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.ChangeSummary;
-import org.clusterwright.apply.run.Outcome;
-import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -28,18 +28,18 @@ import org.clusterwright.model.text.WordList;
 import com.google.gson.Gson;
 
 /** What apply and rollback do with a design: plan, show, ask, and carry out. */
-final class ApplyDialog implements Progress {
+final class ApplyDialog implements ApplyProgress {
 	private static final String YES = "--yes";
 	private static final String BREAK_LOCK = "--break-lock";
 	private static final Map<Consent, String> CONSENT_FLAGS = Map.of(Consent.OUTAGE, "--allow-outage",
 			Consent.DESTROYED_DATA, "--destroy-data", Consent.DELETED_SERVICE, "--allow-delete", Consent.UNDONE_CHANGE,
-			"--allow-undo", Consent.UPGRADE, Session.UPGRADE);
+			"--allow-undo", Consent.UPGRADE, ChangeSession.UPGRADE);
 
-	private final Session session;
+	private final ChangeSession session;
 	private final Invocation call;
 	private int steps;
 
-	ApplyDialog(Session session) {
+	ApplyDialog(ChangeSession session) {
 		this.session = session;
 		call = session.call();
 	}
@@ -48,7 +48,7 @@ final class ApplyDialog implements Progress {
 		session.readOnlyMark().check();
 		Optional<String> lockId = call.value(BREAK_LOCK);
 		if (lockId.isPresent()) {
-			if (call.has(Session.UPGRADE)) {
+			if (call.has(ChangeSession.UPGRADE)) {
 				call.print("If a node is still upgrading its packages, this first waits for that to end.");
 			}
 			session.changes().breakLock(design, lockId.get());
@@ -72,7 +72,7 @@ final class ApplyDialog implements Progress {
 			return proposal.pendingRestarts().isEmpty() ? Verb.OK : Verb.CHANGES;
 		}
 		if (!plan.steps().isEmpty()) {
-			ClientOptions clients = Session.clientOptions(call);
+			ClientOptions clients = ChangeSession.clientOptions(call);
 			clients.requireKnown(design.cluster(), proposal.state().cib().stream().toList());
 			confirm(plan);
 		}
@@ -133,7 +133,7 @@ final class ApplyDialog implements Progress {
 				+ WordList.of(consents.stream().map(CONSENT_FLAGS::get).toList()) + ", or the cluster's name typed";
 	}
 
-	private int report(Outcome outcome) {
+	private int report(ApplyOutcome outcome) {
 		JournalEntry entry = outcome.entry();
 		session.json().add("entry", new Gson().toJsonTree(entry));
 		session.addClients(outcome.clients());
@@ -182,10 +182,10 @@ final class ApplyDialog implements Progress {
 				.flag("--diff", "show new files and resources in full, not as one line each")
 				.option("--break-lock", "ID", "first remove the lock that a crashed apply has left")
 				.flag("--json", "print the plan and the outcome as one JSON object; the log goes to standard error")
-				.with(Session::addClientOptions)
-				.with(Session::addPlanningOptions)
+				.with(ChangeSession::addClientOptions)
+				.with(ChangeSession::addPlanningOptions)
 				.text("Exit codes: 0 done, or nothing to do; 3 applied, but a restart is pending; 1 refused or "
 						+ "failed; 2 usage or I/O error.")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 }

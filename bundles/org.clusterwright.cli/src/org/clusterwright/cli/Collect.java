@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.clusterwright.apply.offline.ChangeProcedure;
-import org.clusterwright.core.bundle.export.CargoFolder;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.export.CollectedFolder;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.CollectedUpdates;
 import org.clusterwright.core.bundle.packing.Collector;
 import org.clusterwright.core.bundle.packing.CollectorProcess;
@@ -145,7 +145,7 @@ final class Collect implements Verb {
 			return;
 		}
 		fetch(script, arguments, streams);
-		CollectedUpdates updates = CargoFolder.readUpdates(arguments.directory(), cluster.stack());
+		CollectedUpdates updates = CollectedFolder.readUpdates(arguments.directory(), cluster.stack());
 		if (!updates.unchecked().isEmpty()) {
 			streams.warn(updates.uncheckedSentence());
 		}
@@ -191,11 +191,11 @@ final class Collect implements Verb {
 
 	private static void print(EffectiveCluster cluster, PackingList list, Arguments arguments, Streams streams)
 			throws UsageException, IOException {
-		Optional<Cargo> cargo = Optional.empty();
+		Optional<CollectedItems> collected = Optional.empty();
 		if (arguments.value(Arguments.OUTPUT).isPresent()) {
-			cargo = Optional.of(CargoFolder.read(arguments.directory(), cluster.stack(), list));
+			collected = Optional.of(CollectedFolder.read(arguments.directory(), cluster.stack(), list));
 		}
-		Shipment shipment = new Shipment(cluster, list, cargo, Optional.empty(), false);
+		Shipment shipment = new Shipment(cluster, list, collected, Optional.empty(), false);
 		shipment.warnings().forEach(streams::warn);
 		if (arguments.has("--json")) {
 			new FindingReport().printJson(streams, json -> writeList(json, shipment));

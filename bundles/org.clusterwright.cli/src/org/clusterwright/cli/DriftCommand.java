@@ -61,7 +61,7 @@ final class DriftCommand implements Verb {
 				.text("Exit codes: 0 no drift, or all adopted; 3 drift, a pending restart, a problem, or something "
 						+ "not adopted; 1 refused, or nothing found but not everything checked; 2 usage or I/O "
 						+ "error.")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 
 	@Override
@@ -70,16 +70,16 @@ final class DriftCommand implements Verb {
 			if (call.has(YES)) {
 				throw call.usageError(YES + " is for " + ADOPT);
 			}
-			return Session.run(call, DriftCommand::show);
+			return ChangeSession.run(call, DriftCommand::show);
 		}
 		if (call.operands().isEmpty() || call.operands().getFirst().equals("-")) {
 			throw call.usageError(ADOPT + " needs the design's file, to edit it");
 		}
 		String name = call.operands().getFirst();
-		return Session.run(call, call.language(), Design.of(call.readDesign(name)), name, DriftCommand::adopt);
+		return ChangeSession.run(call, call.language(), Design.of(call.readDesign(name)), name, DriftCommand::adopt);
 	}
 
-	private static int show(Session session) throws IOException {
+	private static int show(ChangeSession session) throws IOException {
 		Drift drift = session.changes().drift(session.design());
 		addJson(session, drift);
 		session.say(session.place() + " " + session.design().name() + ": " + drift.verdict());
@@ -122,7 +122,7 @@ final class DriftCommand implements Verb {
 		};
 	}
 
-	private static int adopt(Session session) throws IOException {
+	private static int adopt(ChangeSession session) throws IOException {
 		Invocation call = session.call();
 		Draft.Inputs survey = session.changes().survey(session.design(), SecretSource.NONE, false);
 		Drift drift = Drift.of(survey, Optional.of(session.changes().shells()));
@@ -172,7 +172,7 @@ final class DriftCommand implements Verb {
 		return chosen;
 	}
 
-	private static void save(Session session, String text) throws IOException {
+	private static void save(ChangeSession session, String text) throws IOException {
 		Path file = session.file().orElseThrow();
 		if (!session.call().has(YES)) {
 			Optional<String> typed = session.call().ask("Write this into " + file + "? (yes/no) ", false);
@@ -189,7 +189,7 @@ final class DriftCommand implements Verb {
 				(mark + text).getBytes(StandardCharsets.UTF_8));
 	}
 
-	private static void addJson(Session session, Drift drift) {
+	private static void addJson(ChangeSession session, Drift drift) {
 		JsonArray items = new JsonArray();
 		for (Item item : drift.items()) {
 			JsonObject object = new JsonObject();

@@ -147,7 +147,7 @@ final class Export implements Verb {
 		BundleExport.Outcome outcome = write(signer.map(request::signedBy).orElse(request), change.map(ChangeProcedure::change));
 		return switch (outcome.result()) {
 			case BundleExport.Result.Written written -> {
-				outcome.shipment().filter(s -> s.cargo().isPresent() && !arguments.has(JSON)).ifPresent(s -> PackingFiles.listText(s).lines().forEach(streams.err()::line));
+				outcome.shipment().filter(s -> s.collected().isPresent() && !arguments.has(JSON)).ifPresent(s -> PackingFiles.listText(s).lines().forEach(streams.err()::line));
 				written.warnings().forEach(streams::warn);
 				earlier.deleted().forEach(name -> streams.note("deleted " + name + " of the earlier export, which this one does not replace"));
 				print(report, Optional.of(outcome), arguments, streams);

@@ -36,7 +36,7 @@ final class HistoryCommand implements Verb {
 				.option("--design", "N", "print the design of entry N instead. It lacks only the passwords that are "
 						+ "recognized, so keep it as private as the design.")
 				.flag("--json", "print the entries, with their steps, as one JSON object")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 
 	static Optional<Integer> number(Invocation call, String option) throws IOException {
@@ -50,7 +50,7 @@ final class HistoryCommand implements Verb {
 	@Override
 	public int run(Invocation call) throws IOException {
 		Optional<Integer> number = number(call, DESIGN);
-		Session.Work work = session -> {
+		ChangeSession.Work work = session -> {
 			if (number.isEmpty()) {
 				list(session, session.changes().historyWithJobs(session.design()));
 				return OK;
@@ -62,11 +62,12 @@ final class HistoryCommand implements Verb {
 			}
 			return OK;
 		};
-		String name = Session.operand(call);
-		return SshSource.isRemote(name) ? Session.runDespiteErrors(call, name, work) : Session.run(call, work);
+		String name = ChangeSession.operand(call);
+		return SshSource.isRemote(name) ? ChangeSession.runDespiteErrors(call, name, work)
+				: ChangeSession.run(call, work);
 	}
 
-	private static void list(Session session, List<JournalEntry> entries) {
+	private static void list(ChangeSession session, List<JournalEntry> entries) {
 		Map<String, List<JournalEntry>> parts = entries.stream().collect(Collectors
 				.groupingBy(entry -> entry.isAction() ? "actions" : entry.job().isEmpty() ? "entries" : "jobs"));
 		Stream.of("entries", "jobs", "actions")

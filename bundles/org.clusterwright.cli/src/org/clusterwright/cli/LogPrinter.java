@@ -11,7 +11,7 @@ import java.util.Set;
 
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.incidents.Diagnosis;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.logs.EventRule;
 import org.clusterwright.status.logs.LogEvent;
 import org.clusterwright.status.logs.LogExtent;
@@ -147,7 +147,7 @@ sealed interface LogPrinter {
 			out.line(VisibleText.escaped(VerdictPrinter.json(diagnosis).toString()));
 		}
 
-		public void verdicts(List<Verdict> verdicts, List<OtherProblems.Group> others) {
+		public void verdicts(List<IncidentVerdict> verdicts, List<OtherProblems.Group> others) {
 			VerdictPrinter.json(verdicts, others).forEach(object -> out.line(VisibleText.escaped(object.toString())));
 		}
 

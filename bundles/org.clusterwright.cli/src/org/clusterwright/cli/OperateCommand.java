@@ -80,7 +80,11 @@ final class OperateCommand implements Verb {
 				.action("crash", "NODE", "crash a healthy node's kernel, to test fencing and failover")
 				.action("drill", "", "fence each node, try each service on each node, and write a report")
 				.text("A SERVICE is a service or guest of the design, or the ID of any resource.")
-				.flag("--dry-run", "only show the commands and the prediction")
+				.with(OperateCommand::addOptions);
+	}
+
+	private static void addOptions(Syntax syntax) {
+		syntax.flag("--dry-run", "only show the commands and the prediction")
 				.flag("--yes", "do not ask for confirmation. The next four options must still be given where needed.")
 				.flag("--allow-outage", "allow the action to stop other services, or to fence a node")
 				.flag("--destroy-data", "accept losing the changes on the node that --discard names")
@@ -102,11 +106,11 @@ final class OperateCommand implements Verb {
 				.option("--switch", "SERVICE", "at the end of a drill, switch over this database, which it would "
 						+ "leave out")
 				.option("-o", "DIR", "where a drill writes its report (default: beside the design, or here)")
-				.with(Session::addClientOptions)
+				.with(ChangeSession::addClientOptions)
 				.flag("--json", "print one JSON object; the log goes to standard error")
 				.text("Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error; 4 a drill is "
 						+ "incomplete.")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 
 	@Override
@@ -133,7 +137,7 @@ final class OperateCommand implements Verb {
 				|| call.value(DrillScope.SWITCH).isPresent() || call.value(OUTPUT).isPresent())) {
 			throw call.usageError(DrillScope.MOVES_ONLY + ", " + DrillScope.SWITCH + " and -o are only for drill");
 		}
-		Session.Work work;
+		ChangeSession.Work work;
 		if (words.isEmpty() || words.equals(List.of("list"))) {
 			work = session -> {
 				new OperatePrinter(session).list(actions(session).list());
@@ -148,13 +152,13 @@ final class OperateCommand implements Verb {
 			Request request = request(call, words);
 			work = session -> act(session, withFolder(session, request));
 		}
-		return Session.runDespiteErrors(call, file, work);
+		return ChangeSession.runDespiteErrors(call, file, work);
 	}
 
-	private static ClusterActions actions(Session session) throws IOException {
+	private static ClusterActions actions(ChangeSession session) throws IOException {
 		ClusterActions actions = new ClusterActions(session.changes().shells(), session.design(),
-				session.readOnlyMark(), Session.skipped(session.call()));
-		actions.checkClients(Session.clientOptions(session.call()));
+				session.readOnlyMark(), ChangeSession.skipped(session.call()));
+		actions.checkClients(ChangeSession.clientOptions(session.call()));
 		if (SshSource.isRemote(session.call().operands().getFirst())) {
 			actions.trustIdentities();
 		}
@@ -172,7 +176,7 @@ final class OperateCommand implements Verb {
 			if (!names.isEmpty()) {
 				throw call.usageError("unexpected " + names.getFirst() + " after " + action);
 			}
-			return new Request(kind, "", "", "", Session.without(call),
+			return new Request(kind, "", "", "", ChangeSession.without(call),
 					new DrillScope(call.has(DrillScope.MOVES_ONLY), call.value(DrillScope.SWITCH).orElse("")));
 		}
 		boolean isForNode = kind.isForNode();
@@ -187,11 +191,11 @@ final class OperateCommand implements Verb {
 			throw call.usageError("unexpected " + names.getLast() + " after " + action);
 		}
 		String first = names.isEmpty() ? "" : names.getFirst();
-		return isForNode ? new Request(kind, "", first, call.value(COMMAND).orElse(""), Session.without(call))
+		return isForNode ? new Request(kind, "", first, call.value(COMMAND).orElse(""), ChangeSession.without(call))
 				: new Request(kind, first, names.size() > 1 ? names.get(1) : call.value(DISCARD).orElse(""));
 	}
 
-	private static Request withFolder(Session session, Request request) throws IOException {
+	private static Request withFolder(ChangeSession session, Request request) throws IOException {
 		Invocation call = session.call();
 		if (call.value(PACKAGES).isEmpty()) {
 			return request;
@@ -200,7 +204,7 @@ final class OperateCommand implements Verb {
 		return request.from(FolderUpdate.read(folder, session.design(), call.has(PARTIAL)));
 	}
 
-	private static int readOnly(Session session, List<String> words) throws IOException {
+	private static int readOnly(ChangeSession session, List<String> words) throws IOException {
 		if (words.size() > 1 && !session.call().has(DRY_RUN)) {
 			session.readOnlyMark().set(words.get(1).equals("on"));
 		}
@@ -208,7 +212,7 @@ final class OperateCommand implements Verb {
 		return OK;
 	}
 
-	private static int act(Session session, Request request) throws IOException {
+	private static int act(ChangeSession session, Request request) throws IOException {
 		Invocation call = session.call();
 		OperatePrinter printer = new OperatePrinter(session);
 		if (Set.of(Kind.UPDATE, Kind.REBOOT, Kind.CRASH, Kind.DRILL).contains(request.kind())) {
@@ -259,11 +263,11 @@ final class OperateCommand implements Verb {
 		return result.isOk() ? OK : REFUSED;
 	}
 
-	private static void confirm(Session session, ActionPlan plan) throws Refusal {
+	private static void confirm(ChangeSession session, ActionPlan plan) throws Refusal {
 		Invocation call = session.call();
 		List<String> lacking = Stream.of(plan.isOutage() ? ALLOW_OUTAGE : "", plan.destroysData() ? DESTROY_DATA : "",
 				plan.startsAlone() ? ALONE : "").filter(flag -> !flag.isEmpty() && !call.has(flag)).toList();
-		String node = String.join(",", plan.vouch().seenOff());
+		String node = String.join(",", plan.offConsent().seenOff());
 		if (plan.confirmsFencing() && !call.has(NODE_IS_OFF)) {
 			if (call.ask("If you have seen that " + node + " has no power, type " + node + ": ", false)
 					.filter(name -> name.strip().equals(node)).isEmpty()) {

@@ -24,10 +24,10 @@ import org.clusterwright.status.PlannedCluster;
 
 /** What operate prints, as text and as JSON. */
 final class OperatePrinter {
-	private final Session session;
+	private final ChangeSession session;
 	private final JsonObject json;
 
-	OperatePrinter(Session session) {
+	OperatePrinter(ChangeSession session) {
 		this.session = session;
 		json = session.json();
 		json.addProperty("cluster", session.design().name());
@@ -81,7 +81,7 @@ final class OperatePrinter {
 		json.add("cautions", tree(plan.warnings()));
 		json.add("obstacles", tree(plan.obstacles()));
 		session.addRefusals(plan.refusals());
-		json.add("mustBeOff", tree(plan.vouch().seenOff()));
+		json.add("mustBeOff", tree(plan.offConsent().seenOff()));
 		plan.job().ifPresent(job -> json.add("jobSteps", PlanJson.of(job).get("steps")));
 		json.add("lock", new Gson().toJsonTree(plan.lock().orElse(null)));
 		json.addProperty("startsAlone", plan.startsAlone());

@@ -37,23 +37,23 @@ final class PlanCommand implements Verb {
 						+ "passwords that are recognized. Others, as in a check-command or a file of your own, are "
 						+ "in it, so keep it as private as the design.")
 				.flag("--json", "print the plan as one JSON object")
-				.with(Session::addUpgradeOption)
-				.with(Session::addPlanningOptions)
+				.with(ChangeSession::addUpgradeOption)
+				.with(ChangeSession::addPlanningOptions)
 				.text("Exit codes: 0 nothing to do; 3 there are changes, or a restart is pending; 1 refused, or a "
 						+ "service is not running; 2 usage or I/O error.")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 
 	@Override
 	public int run(Invocation call) throws IOException {
-		return Session.run(call, session -> {
+		return ChangeSession.run(call, session -> {
 			Optional<Path> output = output(session);
 			return show(session, session.changes().plan(session.design(), session.secrets(), 0), output);
 		});
 	}
 
 	/** Only an earlier plan is ever replaced. */
-	static Optional<Path> output(Session session) throws IOException {
+	static Optional<Path> output(ChangeSession session) throws IOException {
 		Optional<String> name = session.call().value("-o");
 		if (name.filter(n -> n.isEmpty() || n.equals("-")).isPresent()) {
 			throw session.call().usageError("-o needs the name of a file; --json prints the plan");
@@ -66,7 +66,7 @@ final class PlanCommand implements Verb {
 		return file;
 	}
 
-	static int show(Session session, Proposal proposal, Optional<Path> output) throws IOException {
+	static int show(ChangeSession session, Proposal proposal, Optional<Path> output) throws IOException {
 		PlanPrinter.print(session, proposal, session::say);
 		if (!proposal.plan().obstacles().isEmpty()) {
 			return REFUSED;

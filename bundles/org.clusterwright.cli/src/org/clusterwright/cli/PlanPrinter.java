@@ -25,7 +25,7 @@ final class PlanPrinter {
 	}
 
 	/** Adds it to the JSON too. */
-	static void print(Session session, Proposal proposal, Consumer<String> out) throws Refusal {
+	static void print(ChangeSession session, Proposal proposal, Consumer<String> out) throws Refusal {
 		ChangePlan plan = proposal.plan();
 		PlanJson.of(plan).entrySet().forEach(member -> session.json().add(member.getKey(), member.getValue()));
 		Optional<Lock> lock = proposal.state().lock();

@@ -40,7 +40,7 @@ final class RollbackCommand implements Verb {
 	@Override
 	public int run(Invocation call) throws IOException {
 		Optional<Integer> named = HistoryCommand.number(call, TO);
-		return Session.run(call, session -> {
+		return ChangeSession.run(call, session -> {
 			Optional<Path> output = PlanCommand.output(session);
 			if (output.isEmpty()) {
 				session.readOnlyMark().check();

@@ -55,7 +55,7 @@ final class SupportCommand implements Verb {
 						+ "passwords masked; by default, the page has only each file's name, size and mode")
 				.flag("--json", "print one JSON object: the page's file, and what is missing")
 				.text("A part that cannot be fetched is named on the page and in a warning; the exit code is still 0.")
-				.with(Session::addLoginOptions);
+				.with(ChangeSession::addLoginOptions);
 	}
 
 	@Override

@@ -7,8 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.Move;
-import org.clusterwright.status.incidents.Verdict;
 import org.clusterwright.status.logs.LogEvent;
 import org.clusterwright.status.logs.LogMoment;
 import org.clusterwright.status.logs.OtherProblems;
@@ -93,9 +93,9 @@ final class VerdictPrinter {
 		}
 	}
 
-	static List<JsonObject> json(List<Verdict> verdicts, List<OtherProblems.Group> others) {
+	static List<JsonObject> json(List<IncidentVerdict> verdicts, List<OtherProblems.Group> others) {
 		List<JsonObject> objects = new ArrayList<>();
-		for (Verdict verdict : verdicts) {
+		for (IncidentVerdict verdict : verdicts) {
 			JsonObject object = new JsonObject();
 			object.addProperty("verdict", verdict.what());
 			object.addProperty("kind", verdict.kind());
@@ -133,7 +133,7 @@ final class VerdictPrinter {
 		object.add("nodes", nodes);
 		object.addProperty("unreadStatusLines", diagnosis.gaps().unreadLines());
 		object.addProperty("unlistedInstances", diagnosis.gaps().unlistedInstances());
-		object.add("unusual", array(diagnosis.unusual().stream().map(Verdict.Quote::text).toList()));
+		object.add("unusual", array(diagnosis.unusual().stream().map(IncidentVerdict.Quote::text).toList()));
 		JsonArray moves = new JsonArray();
 		diagnosis.moves().forEach(move -> moves.add(json(move)));
 		object.add("moves", moves);

@@ -35,30 +35,30 @@ final class ApplicationSetup {
 	 * Returns what went wrong, in sentences. An application whose data could not be prepared stays real, and fails.
 	 */
 	List<String> run() throws IOException {
-		List<Application> candidates = applications.real();
+		List<RealAgent> candidates = applications.real();
 		Set<String> devices = new HashSet<>();
-		for (Application application : candidates) {
+		for (RealAgent application : candidates) {
 			for (ServiceDisk disk : application.disks()) {
 				if (devices.add(disk.device())) {
 					fill(disk);
 				}
 			}
 		}
-		for (Application application : candidates) {
+		for (RealAgent application : candidates) {
 			check(application);
 		}
-		for (Application application : applications.real()) {
+		for (RealAgent application : applications.real()) {
 			checkConfiguration(application);
 		}
 		createLogDirectories();
-		for (Application application : applications.real()) {
+		for (RealAgent application : applications.real()) {
 			for (NodeDatabase database : application.databases()) {
 				create(database);
 			}
 		}
-		List<Application> started = cluster.plan().firstReal();
+		List<RealAgent> started = cluster.plan().firstReal();
 		for (String node : started.isEmpty() ? List.<String>of() : cluster.plan().nodes()) {
-			Stream<String> replaced = started.stream().map(Application::agent).filter(a -> !applications.isReal(a));
+			Stream<String> replaced = started.stream().map(RealAgent::agent).filter(a -> !applications.isReal(a));
 			require(node, script(node, "finish", replaced.toList()));
 		}
 		return troubles;
@@ -97,7 +97,7 @@ final class ApplicationSetup {
 		}
 	}
 
-	private void check(Application application) throws IOException {
+	private void check(RealAgent application) throws IOException {
 		Optional<String> unit = Optional.of(application.agent().replaceFirst("^systemd:", "") + ".service")
 				.filter(_ -> application.server().isEmpty());
 		if (unit.isEmpty() && application.paths().isEmpty()) {
@@ -107,7 +107,7 @@ final class ApplicationSetup {
 	}
 
 	/** The site's nodes may have settings, modules or host names that are not in the design. */
-	private void checkConfiguration(Application application) throws IOException {
+	private void checkConfiguration(RealAgent application) throws IOException {
 		if (application.server().equals(Optional.of(Server.NGINX))) {
 			replaceIfMissing(application, "nginx", application.configurations("/etc/nginx/nginx.conf"));
 		} else if (application.agent().equals(Server.GALERA)) {
@@ -126,7 +126,7 @@ final class ApplicationSetup {
 		}
 	}
 
-	private void replaceIfMissing(Application application, String action, List<String> arguments) throws IOException {
+	private void replaceIfMissing(RealAgent application, String action, List<String> arguments) throws IOException {
 		for (String node : cluster.plan().nodes()) {
 			Result result = script(node, action, arguments);
 			if (result.exit() == MISSING) {

@@ -25,7 +25,7 @@ final class Applications {
 	private static final List<String> SHARED_FILE_SYSTEMS = List.of("clusterfs", "netfs");
 	private static final String UNIT = "systemd:";
 
-	private final SortedMap<String, Application> real = new TreeMap<>();
+	private final SortedMap<String, RealAgent> real = new TreeMap<>();
 	private final SortedMap<String, String> reasons = new TreeMap<>();
 
 	/** @param resources those of the CIB whose agents could be replaced */
@@ -39,7 +39,7 @@ final class Applications {
 			List<EffectiveService> services = site.cluster().services().all().stream()
 					.filter(service -> starts(site.cluster(), service, agent, unit)).toList();
 			List<Primitive> own = resources.stream().filter(resource -> resource.agent().equals(agent)).toList();
-			Application application = new Application(agent, server,
+			RealAgent application = new RealAgent(agent, server,
 					services.stream().flatMap(service -> ServiceData.disks(site, service).stream()).toList(),
 					services.stream().filter(_ -> server.equals(Optional.of(Server.POSTGRESQL)))
 							.flatMap(service -> NodeDatabase.of(site, service).stream()).distinct().toList(),
@@ -74,7 +74,7 @@ final class Applications {
 	}
 
 	/** A server that ran on the data that its package brings would hide whether the design's own storage works. */
-	private static Optional<String> dataObstacle(RunbookCluster site, Application application,
+	private static Optional<String> dataObstacle(RunbookCluster site, RealAgent application,
 			List<EffectiveService> services) {
 		if (application.databases().stream().anyMatch(NodeDatabase::needsEdits)) {
 			return Optional.of("its service lists no clients, so replication needs edits by hand");
@@ -99,14 +99,14 @@ final class Applications {
 	}
 
 	/** The stand-in for a file system finds the prepared data by the name of the device. */
-	private static Optional<String> unmounted(Application application, List<Primitive> resources) {
+	private static Optional<String> unmounted(RealAgent application, List<Primitive> resources) {
 		List<String> devices = resources.stream().flatMap(resource -> resource.parameter("device").stream()).toList();
 		return application.disks().stream().map(ServiceDisk::device).filter(device -> !devices.contains(device))
 				.findFirst().map(device -> "no resource mounts " + device + " under that name");
 	}
 
 	/** Sorted by agent. */
-	synchronized List<Application> real() {
+	synchronized List<RealAgent> real() {
 		return List.copyOf(real.values());
 	}
 
@@ -141,7 +141,7 @@ final class Applications {
 			sentences.add("Real applications: " + String.join(", ", real.keySet()) + ". Each node has its own data, "
 					+ "prepared with the runbook's commands. Nothing that is written on one node reaches another"
 					+ (replicators.isEmpty() ? "." : ", except by " + WordList.of(replicators) + " own replication.")
-					+ (real.values().stream().anyMatch(Application::streams)
+					+ (real.values().stream().anyMatch(RealAgent::streams)
 							? " Choosing its primary takes about two minutes." : ""));
 		}
 		reasons.forEach((agent, reason) -> sentences.add(agent + " is a stand-in: " + reason + "."));
@@ -158,7 +158,7 @@ final class Applications {
 	void restore(String saved) {
 		Map<String, String> lines = new TreeMap<>();
 		saved.lines().map(line -> (line + " ").split(" ", 2)).forEach(words -> lines.put(words[0], words[1].strip()));
-		for (Application application : real()) {
+		for (RealAgent application : real()) {
 			String reason = lines.getOrDefault(application.agent(), "the cluster was started without it");
 			if (!reason.isEmpty()) {
 				replace(application.agent(), reason);

@@ -24,7 +24,7 @@ import org.clusterwright.practice.PracticeState.Power;
  * Every method waits for its result and throws {@link java.io.InterruptedIOException} if the thread is interrupted. For any thread.
  */
 public final class PracticeCluster implements AutoCloseable {
-	private static final String SSH_CONFIG = SshFiles.CONFIG;
+	private static final String SSH_CONFIG = SshClientFiles.CONFIG;
 	private static final String DESIGN = "design.cluster";
 	/** How many nodes it was started with; its limits are made for them. */
 	private static final String FIRST_NODES = "first-nodes";
@@ -40,7 +40,7 @@ public final class PracticeCluster implements AutoCloseable {
 
 	private final LabDirectory lab;
 	private final Room room;
-	private final SshFiles sshFiles;
+	private final SshClientFiles sshFiles;
 	private volatile PracticePlan plan;
 	private volatile Parts parts;
 	private volatile Supplier<ClusterLanguage> language = ClusterLanguage::new;
@@ -51,7 +51,7 @@ public final class PracticeCluster implements AutoCloseable {
 		this.lab = lab;
 		this.plan = plan;
 		room = new Room(lab.socket());
-		sshFiles = new SshFiles(lab);
+		sshFiles = new SshClientFiles(lab);
 		parts = Parts.of(plan.cluster());
 	}
 

@@ -68,7 +68,7 @@ final class PracticeFiles {
 			// The simulated BMCs offer cipher suite 3 only.
 			case PracticePlan.CIB -> monitorBridges(replace(file.content(), CIPHER, _ -> "3"), bridges);
 			// Practice nodes lack the accounts of other applications.
-			default -> file.access().equals(FileAccess.of(null)) || FileOwners.isKept(file) ? file.content()
+			default -> file.access().equals(FileAccess.of(null)) || PracticeOwners.isKept(file) ? file.content()
 					: new TracedWriter().put(Origin.derived(file.content().originAt(0).orElseThrow().element(),
 							"owned by root"), file.content().text()).finish();
 		};

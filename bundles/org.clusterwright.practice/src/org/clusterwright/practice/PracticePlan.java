@@ -58,7 +58,7 @@ public final class PracticePlan {
 	private final List<String> replaceable;
 	private final Applications applications;
 	/** Those for which the nodes boot without a stand-in. */
-	private final List<Application> firstReal;
+	private final List<RealAgent> firstReal;
 	private final Devices devices;
 	private final RoomPlan room;
 
@@ -99,7 +99,7 @@ public final class PracticePlan {
 	/** The plan for clusters that are broken and judged with nobody at hand. */
 	public static PracticePlan unattended(ParsedDesign design) throws PracticeException {
 		PracticePlan plan = of(design);
-		plan.applications.real().stream().filter(Application::replicates).forEach(each -> plan.applications
+		plan.applications.real().stream().filter(RealAgent::replicates).forEach(each -> plan.applications
 				.replace(each.agent(), each.streams() ? "a replicated database needs an administrator after each failover"
 						: "the tests do not wait for a database's replicas"));
 		return plan;
@@ -152,7 +152,7 @@ public final class PracticePlan {
 		NodeTree tree = files.tree(node).orElseThrow(() -> new NoSuchElementException("there is no node " + node));
 		return Stream.concat(Stream.of(StorageNeeds.text(cluster, tree.node()), mounts(tree)), replaceable.stream())
 				.map(ShellQuote::single)
-				.collect(Collectors.joining(" ", FileOwners.addAccounts(tree) + "bash /etc/practice/prepare.sh ",
+				.collect(Collectors.joining(" ", PracticeOwners.addAccounts(tree) + "bash /etc/practice/prepare.sh ",
 						" < /dev/null\n"));
 	}
 
@@ -174,7 +174,7 @@ public final class PracticePlan {
 
 	/** The agents that start a real server or unit, such as {@code systemd:mariadb}. */
 	public List<String> realApplications() {
-		return applications.real().stream().map(Application::agent).toList();
+		return applications.real().stream().map(RealAgent::agent).toList();
 	}
 
 	/** Which applications are real and why the others are not, in sentences that may quote a node. */
@@ -221,7 +221,7 @@ public final class PracticePlan {
 		return text;
 	}
 
-	List<Application> firstReal() {
+	List<RealAgent> firstReal() {
 		return firstReal;
 	}
 
@@ -280,7 +280,7 @@ public final class PracticePlan {
 		List<RoomPlan.File> files = new ArrayList<>();
 		tree.files().stream().filter(NativeFile.Whole.class::isInstance).forEach(f -> files.add(new RoomPlan.File(f.path().text(), f.mode(), content(f))));
 		files.addAll(notes(tree, realApplications(), files.stream().map(RoomPlan.File::path).toList()));
-		files.add(note("owners.sh", FileOwners.setOwners(tree)));
+		files.add(note("owners.sh", PracticeOwners.setOwners(tree)));
 		files.add(new RoomPlan.File("/etc/practice/design.cluster", 0600, text));
 		return files;
 	}

@@ -56,10 +56,10 @@ public record Basis(Kind kind, String why) {
 		Basis basis = of(exercise, plan);
 		if (basis.kind == Kind.REAL && fencesByHypervisor(exercise, plan.cluster())) {
 			basis = new Basis(Kind.SIMULATED, "A stand-in plays the hypervisor, so this does not test its account or the names of its machines.");
-			return basis.decidedBy(new StandIns(subject, plan).deciding(exercise));
+			return basis.decidedBy(new DecidingStandIns(subject, plan).deciding(exercise));
 		}
 		boolean open = basis.kind == Kind.REAL || basis.kind == Kind.SIMULATED && exercise instanceof Exercise.Move;
-		return open ? basis.decidedBy(new StandIns(subject, plan).deciding(exercise)) : basis;
+		return open ? basis.decidedBy(new DecidingStandIns(subject, plan).deciding(exercise)) : basis;
 	}
 
 	/** The basis once the test has run: services may have moved in an outage, although that was not predicted. */
@@ -69,7 +69,7 @@ public record Basis(Kind kind, String why) {
 		}
 		List<String> moved = account.services().stream().filter(s -> !s.before().equals(s.after()))
 				.map(Account.Whereabouts::name).toList();
-		return subject.practice().map(plan -> decidedBy(new StandIns(subject, plan).named(moved))).orElse(this);
+		return subject.practice().map(plan -> decidedBy(new DecidingStandIns(subject, plan).named(moved))).orElse(this);
 	}
 
 	private Basis decidedBy(List<String> standIns) {

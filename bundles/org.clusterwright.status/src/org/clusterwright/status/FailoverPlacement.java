@@ -138,7 +138,7 @@ final class FailoverPlacement {
 			String problem = node.get().facts().failover().deathProblem;
 			reasons.ifDead(dead, FailoverObstacle.NOT_SIMULATED, "why", problem.isEmpty() ? "" : " (" + problem + ")");
 		}
-		Replicas replicas = new Replicas(status, live.source());
+		DatabaseReplicas replicas = new DatabaseReplicas(status, live.source());
 		death.ifPresent(known -> replicas.judgeTakeover(dead, known, reasons));
 		death.ifPresent(known -> new ReadinessJudge(status).judgeTakeover(dead, known, members, reasons));
 		Optional<Resource> unpromoted = lost.stream().filter(resource -> lacksOnlyScore(resource, uname)).findFirst();

@@ -22,8 +22,8 @@ import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.remote.SshProcess;
 import org.clusterwright.status.NodeState.Contact;
+import org.clusterwright.status.readers.DatabaseReplica;
 import org.clusterwright.status.readers.QueryLimits;
-import org.clusterwright.status.readers.Replica;
 import org.clusterwright.status.readiness.ReadinessCheck;
 import org.clusterwright.status.readiness.ServedRecord;
 
@@ -72,7 +72,7 @@ public final class NodeWatch implements Closeable {
 	private static String script() {
 		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
 			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state, replica_states, show_served and password_names.",
-					PasswordScripts.shell() + Replica.FUNCTIONS + ServedRecord.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
+					PasswordScripts.shell() + DatabaseReplica.FUNCTIONS + ServedRecord.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
 		} catch (IOException e) {
 			throw new UncheckedIOException(e);
 		}

@@ -43,10 +43,10 @@ final class PacemakerJudge {
 							"service", resource.id, "nodes",
 							Judgements.listed(resource.hosts().stream().map(status.design()::called).toList())));
 			monitor.resources().stream().filter(resource -> !resource.promoted.isEmpty()).forEach(resource ->
-					new Replicas(status, monitor.source()).stale(resource).forEach((uname, why) -> found.add(
+					new DatabaseReplicas(status, monitor.source()).stale(resource).forEach((uname, why) -> found.add(
 							Concern.REPLICA_STALE, Thing.SERVICE, resource.id,
 							Optional.of(status.design().called(uname)), "service", resource.id, "why", why, "advice",
-							Replicas.lockAdvice(resource, monitor.source(), uname))));
+							DatabaseReplicas.lockAdvice(resource, monitor.source(), uname))));
 			status.nodes().forEach(node -> newerThan(status, node.name()).ifPresent(theirs -> found.add(Concern.TOO_OLD,
 					Thing.NODE, node.name(), Optional.of(node.name()), "theirs", theirs.toString(),
 					"own", node.facts().failover().featureSet.orElseThrow().toString())));

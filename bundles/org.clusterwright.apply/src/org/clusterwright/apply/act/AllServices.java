@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.cib.ResourceChange;
-import org.clusterwright.apply.client.Baseline;
+import org.clusterwright.apply.client.ClientBaseline;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.client.ClientService;
@@ -53,7 +53,7 @@ public final class AllServices implements StepCheck {
 
 	private final Site site;
 	private final Draft draft;
-	private final Sighting first;
+	private final QuickStatus first;
 	private final ClientSurvey checks;
 	private final List<ResourceChange> changes;
 	private final boolean isUrgent;
@@ -68,16 +68,16 @@ public final class AllServices implements StepCheck {
 	private final Map<String, Set<String>> reloaded = new HashMap<>();
 	/** The records that it has left of services without a node. */
 	private final Set<String> noted = new HashSet<>();
-	private Baseline baseline;
+	private ClientBaseline baseline;
 	/** How they answered before a command that was cut off, when their old ports were still in use. */
-	private Optional<Baseline> interruptedBaseline = Optional.empty();
-	private Sighting last;
+	private Optional<ClientBaseline> interruptedBaseline = Optional.empty();
+	private QuickStatus last;
 	/** Whether nothing has been done since that sighting. */
 	private boolean isLastCurrent;
 	/** Whether something may have harmed a service since all were asked. */
 	private boolean isDue;
 
-	private AllServices(Site site, Draft draft, Sighting first, List<ResourceChange> changes, boolean isUrgent) {
+	private AllServices(Site site, Draft draft, QuickStatus first, List<ResourceChange> changes, boolean isUrgent) {
 		this.changes = changes;
 		this.isUrgent = isUrgent;
 		this.site = site;
@@ -119,7 +119,7 @@ public final class AllServices implements StepCheck {
 			return StepCheck.NONE;
 		}
 		AllServices all = new AllServices(site, draft,
-				new Sighting(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()),
+				new QuickStatus(state.speaker().orElseThrow().name(), state.cib().get(), state.quorateMonitor().get()),
 				changes, isUrgent);
 		plan.steps().forEach(step -> all.leftPending.addAll(step.consequences().redefined()));
 		for (Action action : actions) {
@@ -180,7 +180,7 @@ public final class AllServices implements StepCheck {
 	}
 
 	/** A command that was cut off may not have seen what its last step did. Returns whether that was any harm. */
-	private boolean noteHarm(Baseline earlier) throws IOException {
+	private boolean noteHarm(ClientBaseline earlier) throws IOException {
 		ClientCheck check = checks.check(first, false);
 		Map<ClientService, String> places = checks.places(first);
 		places.keySet().removeIf(service -> service.hasAny(toReload));
@@ -309,7 +309,7 @@ public final class AllServices implements StepCheck {
 	 */
 	private List<ClientResult> ask(List<String> busy, List<String> interrupted, Set<String> answering, boolean isLast)
 			throws IOException {
-		Witnesses witnesses = witnesses(busy);
+		PolledNodes witnesses = witnesses(busy);
 		if (!look(witnesses)) {
 			// The cluster is stopped.
 			return List.of();
@@ -389,12 +389,12 @@ public final class AllServices implements StepCheck {
 		}
 	}
 
-	private Witnesses witnesses(List<String> busy) {
+	private PolledNodes witnesses(List<String> busy) {
 		List<String> nodes = draft.nodes().stream().filter(node -> draft.state().node(node).isPresent())
 				.sorted(Comparator.comparing((String node) -> busy.contains(node))
 						.thenComparing(node -> !last.monitor().online().contains(draft.uname(node))))
 				.toList();
-		return new Witnesses(site, nodes.getFirst(), nodes);
+		return new PolledNodes(site, nodes.getFirst(), nodes);
 	}
 
 	/**
@@ -402,7 +402,7 @@ public final class AllServices implements StepCheck {
 	 *
 	 * @throws Refusal if it may be running, and no node shows it
 	 */
-	private boolean look(Witnesses witnesses) throws IOException {
+	private boolean look(PolledNodes witnesses) throws IOException {
 		try {
 			last = witnesses.look();
 			isLastCurrent = true;
@@ -417,12 +417,12 @@ public final class AllServices implements StepCheck {
 		}
 	}
 
-	private List<String> takenOut(Sighting now) {
+	private List<String> takenOut(QuickStatus now) {
 		return first.monitor().online().stream().filter(uname -> takesServices(first, uname)
 				&& !takesServices(now, uname)).toList();
 	}
 
-	private static boolean takesServices(Sighting seen, String uname) {
+	private static boolean takesServices(QuickStatus seen, String uname) {
 		return seen.monitor().report().node(uname).filter(node -> node.isOnline() && !node.isInStandby()).isPresent();
 	}
 
@@ -453,7 +453,7 @@ public final class AllServices implements StepCheck {
 	}
 
 	/** A service that Pacemaker stops meanwhile is still tried where it was, and so fails in the end. */
-	private void await(ClientCheck check, Map<ClientService, String> places, Witnesses witnesses) throws IOException {
+	private void await(ClientCheck check, Map<ClientService, String> places, PolledNodes witnesses) throws IOException {
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, "its clients");
 		check.attempt(places, Duration.ZERO, _ -> true);

@@ -17,7 +17,7 @@ import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
@@ -71,7 +71,7 @@ public final class AttachCopy {
 	}
 
 	/** For an act after which Pacemaker starts DRBD on a node. */
-	static void guardStart(Forecast forecast, StepBuilder step, String name) {
+	static void guardStart(PredictedCluster forecast, StepBuilder step, String name) {
 		Draft draft = forecast.draft();
 		if (draft.state().node(name).filter(node -> !(node.answer(NodeStorage.BACKING) instanceof Fact.Absent))
 				.isPresent()) {

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import org.clusterwright.apply.client.Arrival;
+import org.clusterwright.apply.client.CheckedService;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientProbe;
@@ -25,8 +25,8 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LongWait;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.status.PlannedCluster;
@@ -40,9 +40,9 @@ final class AwaitClients implements AutoCloseable {
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 
 	private final Site site;
-	private final Forecast forecast;
-	private final Witnesses witnesses;
-	private final Sighting before;
+	private final PredictedCluster forecast;
+	private final PolledNodes witnesses;
+	private final QuickStatus before;
 	private final ClientLog log;
 	private final UnaryOperator<String> called;
 	private final ClientCheck check;
@@ -51,10 +51,10 @@ final class AwaitClients implements AutoCloseable {
 	private boolean isUrgent;
 
 	private interface Ending {
-		void accept(Arrival arrival) throws IOException;
+		void accept(CheckedService arrival) throws IOException;
 	}
 
-	AwaitClients(Site site, Forecast forecast, Witnesses witnesses, Sighting before) {
+	AwaitClients(Site site, PredictedCluster forecast, PolledNodes witnesses, QuickStatus before) {
 		this.site = site;
 		this.forecast = forecast;
 		this.witnesses = witnesses;
@@ -69,7 +69,7 @@ final class AwaitClients implements AutoCloseable {
 	}
 
 	/** @param excused the primitives that will not arrive */
-	void learn(Departures departures, Set<String> excused) throws IOException {
+	void learn(MovingServices departures, Set<String> excused) throws IOException {
 		isUrgent = departures.isUrgent();
 		boolean isAny = departures.isUncertain() && log.isDrill();
 		if (departures.isNone() && !isAny) {
@@ -107,7 +107,7 @@ final class AwaitClients implements AutoCloseable {
 	}
 
 	/** @throws Refusal if the command has to fail. The way back then knows which services have to return, if any. */
-	void await(WayBack wayBack, Takeover.Undo undo) throws IOException {
+	void await(MoveRevert wayBack, Takeover.Undo undo) throws IOException {
 		List<String> failures = new ArrayList<>();
 		await(wayBack, false, arrival -> {
 			ClientResult result = arrival.result();
@@ -127,7 +127,8 @@ final class AwaitClients implements AutoCloseable {
 	}
 
 	/** Returns why it stays, if it has done better elsewhere. */
-	private Optional<String> sendBack(Arrival arrival, WayBack wayBack, Takeover.Undo undo) throws IOException {
+	private Optional<String> sendBack(CheckedService arrival, MoveRevert wayBack, Takeover.Undo undo)
+			throws IOException {
 		if (!hasChangedNode(arrival.result()) || arrival.dead().isEmpty() && !arrival.isWorse()) {
 			return Optional.empty();
 		}
@@ -144,12 +145,12 @@ final class AwaitClients implements AutoCloseable {
 		return !result.from().equals(result.node()) && forecast.draft().nodes().contains(result.node());
 	}
 
-	private OldPlace oldPlace(Takeover.Undo undo) throws IOException {
-		return new OldPlace(site, before, witnesses.look(), undo != Takeover.Undo.NOTHING);
+	private SourceNode oldPlace(Takeover.Undo undo) throws IOException {
+		return new SourceNode(site, before, witnesses.look(), undo != Takeover.Undo.NOTHING);
 	}
 
 	/** A service that has stayed may need one that has moved, or a copy that has stopped. Nothing tells which. */
-	private List<String> awaitOthers(WayBack wayBack, Takeover.Undo undo) throws IOException {
+	private List<String> awaitOthers(MoveRevert wayBack, Takeover.Undo undo) throws IOException {
 		List<ClientResult> failed = site.allServices().askOthers(checked(), List.of()).stream()
 				.filter(ClientResult::hasFailed).toList();
 		List<String> lines = new ArrayList<>(failed.stream().map(ClientResult::sentence).toList());
@@ -186,12 +187,12 @@ final class AwaitClients implements AutoCloseable {
 	 * After the way back. Returns a line for each service that still fails. One that has only now been seen to fail on
 	 * its new node is rejected too.
 	 */
-	List<String> awaitReturn(WayBack wayBack, Takeover.Undo undo) throws IOException {
+	List<String> awaitReturn(MoveRevert wayBack, Takeover.Undo undo) throws IOException {
 		List<String> lines = new ArrayList<>();
 		if (!check.hasLearned()) {
 			return lines;
 		}
-		Sighting now = witnesses.look();
+		QuickStatus now = witnesses.look();
 		check.expectReturn(service -> service.host(now.monitor()).map(called));
 		await(wayBack, true, arrival -> {
 			ClientResult result = arrival.result();
@@ -224,7 +225,7 @@ final class AwaitClients implements AutoCloseable {
 		}
 	}
 
-	private void await(WayBack wayBack, boolean isBack, Ending ended) throws IOException {
+	private void await(MoveRevert wayBack, boolean isBack, Ending ended) throws IOException {
 		try {
 			follow(wayBack, isBack, ended);
 		} catch (IOException e) {
@@ -233,14 +234,14 @@ final class AwaitClients implements AutoCloseable {
 		}
 	}
 
-	private void follow(WayBack wayBack, boolean isBack, Ending ended) throws IOException {
+	private void follow(MoveRevert wayBack, boolean isBack, Ending ended) throws IOException {
 		if (check.pending().isEmpty()) {
 			return;
 		}
-		Sighting first = witnesses.look();
+		QuickStatus first = witnesses.look();
 		long start = site.nanoTime();
 		LongWait wait = new LongWait(site, "its clients");
-		for (Sighting now = first;; now = witnesses.look()) {
+		for (QuickStatus now = first;; now = witnesses.look()) {
 			Duration waited = Duration.ofNanos(site.nanoTime() - start);
 			Map<ClientService, String> places = new LinkedHashMap<>();
 			for (ClientService service : check.pending()) {
@@ -256,7 +257,7 @@ final class AwaitClients implements AutoCloseable {
 					check.drop(service);
 				}
 			}
-			for (Arrival arrival : check.attempt(places, waited,
+			for (CheckedService arrival : check.attempt(places, waited,
 					service -> isStillOn(places.get(service), service))) {
 				ended.accept(arrival);
 				if (isBack && now != first) {
@@ -276,15 +277,15 @@ final class AwaitClients implements AutoCloseable {
 		return service.host(witnesses.look().monitor()).map(called).equals(Optional.of(node));
 	}
 
-	private Optional<CrmMon.Failure> newFailure(ClientService service, Sighting first, Sighting now) {
+	private Optional<CrmMon.Failure> newFailure(ClientService service, QuickStatus first, QuickStatus now) {
 		return now.monitor().report().failures().stream().filter(failure -> service.hasAny(List.of(failure.resource()))
 				&& called.apply(failure.node()).equals(check.triedOn(service))
 				&& !first.monitor().failures().containsKey(failure.key())).findFirst();
 	}
 
 	/** Pacemaker is idle while an agent chooses the next primary. */
-	private boolean isOnItsWay(ClientService service, Sighting now, Duration waited) {
-		return check.isCheckable(service) && waited.compareTo(WayBack.PROMOTION) < 0
+	private boolean isOnItsWay(ClientService service, QuickStatus now, Duration waited) {
+		return check.isCheckable(service) && waited.compareTo(MoveRevert.PROMOTION) < 0
 				&& before.monitor().failures().keySet().containsAll(now.monitor().failures().keySet());
 	}
 

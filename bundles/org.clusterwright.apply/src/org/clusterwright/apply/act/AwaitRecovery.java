@@ -39,7 +39,7 @@ record AwaitRecovery(String name, String uname, List<String> survivors, ClusterM
 
 	@Override
 	public void perform(Site site) throws IOException {
-		Witnesses witnesses = new Witnesses(site, survivors.getFirst(), survivors);
+		PolledNodes witnesses = new PolledNodes(site, survivors.getFirst(), survivors);
 		awaitFencing(site, witnesses);
 		for (int look = 1;; look++) {
 			List<String> missing = before.lostBy(witnesses.settle(List.of()).monitor()).keySet().stream()
@@ -54,7 +54,7 @@ record AwaitRecovery(String name, String uname, List<String> survivors, ClusterM
 		}
 	}
 
-	private void awaitFencing(Site site, Witnesses witnesses) throws IOException {
+	private void awaitFencing(Site site, PolledNodes witnesses) throws IOException {
 		long deadline = site.nanoTime() + PATIENCE.toNanos();
 		LongWait wait = new LongWait(site, "the cluster");
 		for (CrmMon now = witnesses.look().monitor().report(); !isFenced(now); now = witnesses.look().monitor()

@@ -25,13 +25,13 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
@@ -44,7 +44,7 @@ import org.clusterwright.status.readers.CrmMon;
  *
  * @param manual the commands that do the same from a bundle
  */
-public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> edit, Expected expected,
+public record CibPush(String node, PredictedCluster forecast, UnaryOperator<CibElement> edit, Expected expected,
 		String manual) implements Action {
 
 	public static final String SETTLE = "crm_resource --quiet --wait --timeout=1800";
@@ -64,7 +64,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 	 *
 	 * @param mustStop the resources that it is to stop, because they leave the design or their files are copied
 	 */
-	public static List<ResourceChange> add(Forecast forecast, StepBuilder step, String node,
+	public static List<ResourceChange> add(PredictedCluster forecast, StepBuilder step, String node,
 			UnaryOperator<CibElement> edit, String manual, List<String> mustStop) throws IOException {
 		LiveCib cib = forecast.live();
 		List<CibDifference> differences = CibDifference.between(forecast.cib(), edit.apply(forecast.cib()),
@@ -82,7 +82,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 		}
 		step.add(new CibPush(node, forecast, edit, new Expected(differences, changes, mustStop,
 				impact.map(known -> known.lost().keySet()).orElse(Set.of())), manual));
-		step.leadsTo(new Transition.Loaded(forecast.cib()));
+		step.leadsTo(new StepTransition.Loaded(forecast.cib()));
 		return changes.orElse(List.of());
 	}
 
@@ -115,10 +115,10 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 		if (expected.changes().isPresent()) {
 			site.run(node, SETTLE);
 		}
-		Witnesses witnesses = new Witnesses(site, node, forecast.draft().nodes());
-		Sighting first = Sighting.on(site, node);
+		PolledNodes witnesses = new PolledNodes(site, node, forecast.draft().nodes());
+		QuickStatus first = QuickStatus.on(site, node);
 		try (AwaitClients clients = new AwaitClients(site, forecast, witnesses, first)) {
-			Departures departures = Departures.of(expected.changes().orElse(List.of()));
+			MovingServices departures = MovingServices.of(expected.changes().orElse(List.of()));
 			clients.learn(departures, departures.isNone() ? Set.of() : notToBeCompared(first.cib()));
 			load(site, first, witnesses, clients);
 		}
@@ -138,16 +138,16 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 				.map(pair -> pair.get("name") + "=" + pair.get("value"))).collect(Collectors.toSet());
 	}
 
-	private void load(Site site, Sighting first, Witnesses witnesses, AwaitClients clients) throws IOException {
-		Sighting before = first;
+	private void load(Site site, QuickStatus first, PolledNodes witnesses, AwaitClients clients) throws IOException {
+		QuickStatus before = first;
 		for (int attempt = 1; !push(site, before); attempt++) {
 			if (attempt == ATTEMPTS) {
 				throw new Refusal(RefusalCode.CHANGED, "somebody keeps changing the CIB, so it was left as it is");
 			}
-			before = Sighting.on(site, node);
+			before = QuickStatus.on(site, node);
 		}
 		site.log("Waiting until the cluster has settled");
-		WayBack wayBack = new WayBack(site, forecast, witnesses, before, expected.lost(), clients);
+		MoveRevert wayBack = new MoveRevert(site, forecast, witnesses, before, expected.lost(), clients);
 		site.run(node, SETTLE);
 		verify(site, before, wayBack);
 		try {
@@ -162,7 +162,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 	}
 
 	/** False if the CIB has changed since it was read. */
-	private boolean push(Site site, Sighting now) throws IOException {
+	private boolean push(Site site, QuickStatus now) throws IOException {
 		CibElement live = now.cib();
 		CibElement next = edit.apply(live);
 		List<CibDifference> differences = CibDifference.between(live, next, forecast.live().secrets());
@@ -220,7 +220,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 		}
 	}
 
-	private void verify(Site site, Sighting before, WayBack wayBack) throws IOException {
+	private void verify(Site site, QuickStatus before, MoveRevert wayBack) throws IOException {
 		Optional<Duration> dampening = MonitorAgents.dampening(forecast.live().design(),
 				expected.changes().orElse(List.of()));
 		if (dampening.isPresent()) {
@@ -229,7 +229,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 		}
 		long deadline = site.nanoTime() + PROMOTION.toNanos();
 		while (true) {
-			Sighting now = Sighting.on(site, node);
+			QuickStatus now = QuickStatus.on(site, node);
 			List<String> failures = now.monitor().failures().entrySet().stream()
 					.filter(failure -> !before.monitor().failures().containsKey(failure.getKey()))
 					.map(Map.Entry::getValue).toList();
@@ -254,7 +254,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 	}
 
 	/** A resource with new settings would fail on its old node too, so only one that has merely moved goes back. */
-	private ServiceFailure failure(Site site, Sighting before, Sighting now, WayBack wayBack, String message)
+	private ServiceFailure failure(Site site, QuickStatus before, QuickStatus now, MoveRevert wayBack, String message)
 			throws IOException {
 		List<FailedArrival> arrivals = FailedArrival.between(before, now);
 		if (!arrivals.isEmpty() && arrivals.stream()
@@ -268,7 +268,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 	}
 
 	/** The resources that ought to have started, or to have come back, and have not. */
-	private List<String> idle(Sighting before, Sighting now) {
+	private List<String> idle(QuickStatus before, QuickStatus now) {
 		Set<String> old = before.cib().configuration().byId().keySet();
 		Set<String> starting = expected.changes().orElse(List.of()).stream().filter(change -> !change.to().isEmpty())
 				.map(ResourceChange::resource).collect(Collectors.toSet());
@@ -279,7 +279,7 @@ public record CibPush(String node, Forecast forecast, UnaryOperator<CibElement> 
 				.map(CibElement::id).filter(id -> !now.monitor().running().containsKey(id)).toList();
 	}
 
-	private static boolean awaitsPromotion(Sighting before, Sighting now) {
+	private static boolean awaitsPromotion(QuickStatus before, QuickStatus now) {
 		return now.cib().configuration().all("primitive").anyMatch(r -> !before.monitor().running().containsKey(r.id())
 				&& now.monitor().running().containsKey(r.id())
 				&& (r.topResource().tag().equals("master")

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-import org.clusterwright.apply.client.Baseline;
+import org.clusterwright.apply.client.ClientBaseline;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientProbe;
 import org.clusterwright.apply.client.ClientService;
@@ -50,29 +50,29 @@ final class ClientSurvey {
 	}
 
 	/** A node that is out of the cluster may be rebooting, so it plays no client. */
-	private List<String> members(Sighting now) {
+	private List<String> members(QuickStatus now) {
 		return logins(now).stream().filter(node -> !site.lostNodes().contains(node)).toList();
 	}
 
 	/** The members that have answered when the command began. */
-	List<String> logins(Sighting now) {
+	List<String> logins(QuickStatus now) {
 		return draft.nodes().stream().filter(node -> draft.state().node(node).isPresent()
 				&& now.monitor().online().contains(draft.uname(node))).toList();
 	}
 
 	/** Leaves the answers on the nodes. A full disk is a reason to move a service, and does not prevent that. */
-	void keep(Sighting now, JournalEntry entry, Baseline baseline) throws IOException {
+	void keep(QuickStatus now, JournalEntry entry, ClientBaseline baseline) throws IOException {
 		note(now, "keep_first_answers " + ShellQuote.single(label(entry) + baseline.json()));
 	}
 
 	/** Runs commands of served.sh on every member. */
-	void note(Sighting now, String commands) throws IOException {
+	void note(QuickStatus now, String commands) throws IOException {
 		Shells.inParallel(members(now),
 				node -> site.shells().onAny(List.of(node), ServedRecord.FUNCTIONS + commands, LIMIT));
 	}
 
 	/** What one of these commands has left, unless another has run since. After a day, an answer may well differ. */
-	Optional<String> kept(Sighting now, List<JournalEntry> unfinished) throws IOException {
+	Optional<String> kept(QuickStatus now, List<JournalEntry> unfinished) throws IOException {
 		String earliest = Instant.now().minus(Duration.ofDays(1)).toString();
 		List<String> labels = unfinished.stream().filter(entry -> entry.started().compareTo(earliest) > 0)
 				.map(ClientSurvey::label).toList();
@@ -88,7 +88,7 @@ final class ClientSurvey {
 		return entry.started() + " " + entry.number() + " ";
 	}
 
-	ClientCheck check(Sighting now, boolean isHurried) {
+	ClientCheck check(QuickStatus now, boolean isHurried) {
 		List<String> nodes = members(now);
 		ClientProbe probe = new ClientProbe(site.shells(), draft.unames(draft.nodes()), AwaitClients.WATCH_FOLDER);
 		return new ClientCheck(site.shells(), isHurried ? probe.hurried() : probe, site.clients(), nodes)
@@ -96,7 +96,7 @@ final class ClientSurvey {
 	}
 
 	/** The node of each service that runs. */
-	Map<ClientService, String> places(Sighting now) {
+	Map<ClientService, String> places(QuickStatus now) {
 		Map<ClientService, String> places = new LinkedHashMap<>();
 		for (ClientService service : ClientService.all(now.cib(), now.monitor(), id -> names.getOrDefault(id, id))) {
 			service.host(now.monitor()).ifPresent(uname -> places.put(service, called(uname)));
@@ -108,7 +108,7 @@ final class ClientSurvey {
 		return OwnCheck.of(service, site.clients().options(), draft.cluster());
 	}
 
-	StandingFaults standingFaults(Sighting now, boolean runsOwnChecks) {
+	StandingFaults standingFaults(QuickStatus now, boolean runsOwnChecks) {
 		return new StandingFaults(site, () -> check(now, false), places(now), logins(now), this::ownChecks,
 				service -> !OwnCheck.designed(service, draft.cluster()).isEmpty(), runsOwnChecks);
 	}

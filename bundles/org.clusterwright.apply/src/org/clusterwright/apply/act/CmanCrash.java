@@ -16,7 +16,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.StepBuilder;
@@ -50,11 +50,11 @@ public record CmanCrash(Draft draft, Shells shells, String name) {
 		new CmanFencing(draft, name).addFinalCheck();
 	}
 
-	private static List<ServiceState> services(NodeState node) {
+	private static List<ServiceState> services(SurveyedNode node) {
 		return node.answer("clustat").ifKnown().flatMap(ServiceState::ofClustat).orElse(List.of());
 	}
 
-	private static Optional<String> serviceFault(Optional<NodeState> node) {
+	private static Optional<String> serviceFault(Optional<SurveyedNode> node) {
 		List<String> names = new ArrayList<>(node.flatMap(one -> one.answer("clustat").ifKnown())
 				.flatMap(Clustat::read).map(Clustat::frozen).stream().flatMap(frozen -> frozen.stream()).toList());
 		node.map(CmanCrash::services).orElse(List.of()).stream()
@@ -98,7 +98,7 @@ public record CmanCrash(Draft draft, Shells shells, String name) {
 	}
 
 	/** Those of the node's own cluster.conf that really fence. */
-	private List<List<StonithDevice>> methods(NodeState node) {
+	private List<List<StonithDevice>> methods(SurveyedNode node) {
 		Optional<CibElement> file = node.file(draft.cluster().stack().configuration().path())
 				.flatMap(CibElement::parse);
 		return file.stream().flatMap(root -> root.all("clusternode"))

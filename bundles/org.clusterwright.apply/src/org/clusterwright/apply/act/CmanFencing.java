@@ -12,7 +12,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Risk;
@@ -20,7 +20,7 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 
 /**
- * What {@link Fencing} is for Pacemaker. How the programs behave is from fence_node.c, fence_ack_manual and fenced's
+ * What {@link FenceNode} is for Pacemaker. How the programs behave is from fence_node.c, fence_ack_manual and fenced's
  * recover.c of cluster 3.
  */
 public final class CmanFencing {
@@ -33,7 +33,7 @@ public final class CmanFencing {
 	private final Draft draft;
 	private final String name;
 	private final String uname;
-	private final NodeState speaker;
+	private final SurveyedNode speaker;
 	private final List<String> here;
 	/** The ID in the running cluster, which may not be the design's. */
 	private final String id;
@@ -55,26 +55,26 @@ public final class CmanFencing {
 	}
 
 	/** A node that is about to crash has answered too. */
-	private Stream<NodeState> others() {
+	private Stream<SurveyedNode> others() {
 		return draft.state().nodes().stream().filter(node -> !node.name().equals(name));
 	}
 
 	/** The first group of a pattern for a whole line. */
-	private static Optional<String> find(NodeState node, String heading, String line) {
+	private static Optional<String> find(SurveyedNode node, String heading, String line) {
 		return node.answer(heading).ifKnown().flatMap(text -> Pattern.compile("(?m)^ *" + line + " *$").matcher(text)
 				.results().findFirst()).map(match -> match.group(1));
 	}
 
 	/** Without quorum, "Activity blocked" follows the number. */
-	private static boolean canFence(NodeState node) {
+	private static boolean canFence(SurveyedNode node) {
 		return find(node, "cman", "Quorum: (\\d+)").isPresent() && !victim(node).isEmpty();
 	}
 
-	private static String victim(NodeState node) {
+	private static String victim(SurveyedNode node) {
 		return find(node, DOMAIN, "victim now +(\\d+)").orElse("");
 	}
 
-	private boolean isMemberFor(NodeState node) {
+	private boolean isMemberFor(SurveyedNode node) {
 		return find(node, "cman-nodes", id + " +([^X ]) .*").isPresent();
 	}
 
@@ -102,7 +102,7 @@ public final class CmanFencing {
 					+ "of " + name + " first. Then write " + uname + " to that FIFO on " + speaker.name() + ".");
 		}
 		StepBuilder step = draft.step(StepKind.FENCE, "Tell the cluster that " + name + " is off").about(List.of(name));
-		Vouch.requireOff(draft, shells, step, name, false);
+		NodeOffConsent.requireOff(draft, shells, step, name, false);
 		// It waits for fenced without end. Left behind, it would confirm some later fencing of a node that runs.
 		step.requires(awaited).run(Risk.FENCING, here,
 				"echo absolutely | timeout " + PATIENCE.toSeconds() + " fence_ack_manual " + quote(uname));
@@ -123,7 +123,7 @@ public final class CmanFencing {
 		step.await(here, lacks + "'^victim count +[1-9]|^members.* " + id + "( |$)'", what, PATIENCE);
 		List<String> withDrbd = others()
 				.filter(node -> node.answer("drbd").isUnknown() || !node.section("drbd").isBlank())
-				.map(NodeState::name).toList();
+				.map(SurveyedNode::name).toList();
 		if (!withDrbd.isEmpty()) {
 			step.note("DRBD asks for fencing by itself. If it stays frozen, " + FROZEN + ".").await(withDrbd,
 					"! grep -qs ' ds:.* s[-a-z]*$' /proc/drbd || { echo " + quote(FROZEN) + "; exit 1; }",

@@ -10,7 +10,7 @@ import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepCheck;
@@ -32,10 +32,10 @@ public final class ColdStartCheck implements StepCheck {
 
 	@Override
 	public void atEnd() throws IOException {
-		List<String> nodes = draft.state().nodes().stream().map(NodeState::name).toList();
-		Sighting now;
+		List<String> nodes = draft.state().nodes().stream().map(SurveyedNode::name).toList();
+		QuickStatus now;
 		try {
-			now = new Witnesses(site, nodes.getFirst(), nodes).look();
+			now = new PolledNodes(site, nodes.getFirst(), nodes).look();
 		} catch (Refusal refusal) {
 			if (!site.lostNodes().isEmpty()) {
 				throw refusal;

@@ -18,7 +18,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.RunTogether;
 import org.clusterwright.apply.step.ShellLines;
@@ -32,7 +32,7 @@ import org.clusterwright.model.text.WordList;
  * @param holder the cluster's file system that has to stay mounted on the node; empty for the node's own files
  * @param users  the resources that stop
  */
-public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holder, List<String> users) {
+public record CopyFiles(PredictedCluster forecast, String node, Optional<CibMount> holder, List<String> users) {
 	/** Fails where the path is only an empty directory of the node's own disk. */
 	public List<String> placeCheck() {
 		return holder.map(mount -> ShellLines.require("mountpoint -q " + quote(mount.point()),
@@ -48,7 +48,7 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 		StopCluster.refuseIfFrozen(forecast, "stop a service to copy its files");
 		step.requires(new NodesAreOnline(draft.unames(draft.members()), List.of()));
 		ReadyToStart.addBeforeRestart(forecast, step, node, users);
-		step.add(new Attempt(List.of(run(placeCheck(), checks)), List.of(run(release, List.of())),
+		step.add(new RevertibleActions(List.of(run(placeCheck(), checks)), List.of(run(release, List.of())),
 				"No file was moved."));
 		RestartAfterCopy restart = new RestartAfterCopy(forecast, node, users, byHand(users, Optional.empty()));
 		if (draft.isOffline()) {
@@ -68,7 +68,8 @@ public record CopyFiles(Forecast forecast, String node, Optional<CibMount> holde
 			draft.refuse(RefusalCode.HELD, "Pacemaker would not stop " + WordList.of(users) + " while it keeps their "
 					+ "storage on " + node + ", so no copy can be made. Check their constraints and failures.");
 		}
-		step.add(new Attempt(List.of(run(placeCheck(), List.of(copy))), List.of(restart, run(release, List.of())), ""));
+		step.add(new RevertibleActions(List.of(run(placeCheck(), List.of(copy))),
+				List.of(restart, run(release, List.of())), ""));
 	}
 
 	private boolean isHolderMounted() {

@@ -16,18 +16,18 @@ import org.clusterwright.apply.guard.SbdTrustsQuorum;
 import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 
 /**
- * Crashes the kernel of a healthy node, as a test. Nothing forces anybody to do that, so unlike {@link Fencing} it
+ * Crashes the kernel of a healthy node, as a test. Nothing forces anybody to do that, so unlike {@link FenceNode} it
  * refuses whatever is in doubt.
  */
-public record Crash(Forecast forecast, String name) {
+public record Crash(PredictedCluster forecast, String name) {
 	/** What a survey has to ask for the guards. */
 	public static final String QUESTIONS = LoginsRemain.QUESTION + DrbdOutlivesCrash.QUESTION;
 	/** corosync's default for quorum.device.sync_timeout. */
@@ -66,7 +66,7 @@ public record Crash(Forecast forecast, String name) {
 	}
 
 	/** The survivors have no quorum while they wait for the quorum device. Empty if there is none. */
-	static Optional<Long> syncSeconds(NodeState node) {
+	static Optional<Long> syncSeconds(SurveyedNode node) {
 		return Optional.ofNullable(node.cmap().get("quorum.device.model"))
 				.map(_ -> node.cmap().getOrDefault("quorum.device.sync_timeout", SYNC_MILLIS))
 				.map(millis -> Math.ceilDiv(Long.parseLong(millis.matches("\\d{1,9}") ? millis : SYNC_MILLIS), 1000));

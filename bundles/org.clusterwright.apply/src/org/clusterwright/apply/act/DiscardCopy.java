@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.guard.CopyCondition;
 import org.clusterwright.apply.guard.CopyDisk;
 import org.clusterwright.apply.state.NodeStorage;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.formats.Procedure;
@@ -54,7 +54,7 @@ public record DiscardCopy(List<CopyDisk> disks, Effect effect) {
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		disks.stream().collect(Collectors.groupingBy(CopyDisk::node, LinkedHashMap::new, Collectors.toList()))
 				.forEach((node, own) -> nodes.computeIfAbsent(commands.apply(own), _ -> new ArrayList<>()).add(node));
-		nodes.forEach((lines, where) -> step.add(new Commands.Run(Risk.DATA, where, lines, effect)));
+		nodes.forEach((lines, where) -> step.add(new ShellActions.Run(Risk.DATA, where, lines, effect)));
 	}
 
 	private static List<String> resources(List<CopyDisk> some) {

@@ -20,13 +20,13 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.WordList;
 
@@ -35,7 +35,7 @@ import org.clusterwright.model.text.WordList;
  * and crm_simulate takes it from there. For one edit, which may be tried out and dropped.
  */
 public final class EditCib {
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final String speaker;
 	private final List<String> lines = new ArrayList<>();
 	private final List<String> wayBack = new ArrayList<>();
@@ -45,7 +45,7 @@ public final class EditCib {
 	private Optional<String> constraint = Optional.empty();
 
 	/** @param speaker a node where Pacemaker answers */
-	public EditCib(Forecast forecast, String speaker) {
+	public EditCib(PredictedCluster forecast, String speaker) {
 		this.forecast = forecast;
 		this.speaker = speaker;
 		cib = forecast.cib();
@@ -143,7 +143,7 @@ public final class EditCib {
 		impacts.forEach(impact -> warnOfLoss(draft, impact.askConsent(step, meant::contains)));
 		List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
 		List<String> others = draft.state().witnesses().filter(other -> other.monitor().isPresent())
-				.map(NodeState::name).filter(other -> !other.equals(node)).toList();
+				.map(SurveyedNode::name).filter(other -> !other.equals(node)).toList();
 		if (constraint.isPresent()) {
 			step.add(takeover(new TemporaryConstraint(node, all, constraint.get(), others)));
 		} else if (!wayBack.isEmpty()) {
@@ -152,7 +152,7 @@ public final class EditCib {
 		} else if (impacts.getLast().movesAny()) {
 			step.add(takeover(new SettleWait(node, all)));
 		} else {
-			step.add(new Commands.Run(Risk.SERVICES, List.of(node), String.join("\n", all)));
+			step.add(new ShellActions.Run(Risk.SERVICES, List.of(node), String.join("\n", all)));
 		}
 	}
 
@@ -160,7 +160,8 @@ public final class EditCib {
 		// A service that goes back once its constraint is gone must not be tried while it is about to leave.
 		boolean goesBack = constraint.isPresent() && impacts.size() > 1 && impacts.getLast().movesAny();
 		return new Takeover(forecast, goesBack ? List.of(action, new SettleWait(action.nodes().getFirst()))
-				: List.of(action), Departures.of(impacts.stream().flatMap(impact -> impact.outcome().changes().stream())
+				: List.of(action),
+				MovingServices.of(impacts.stream().flatMap(impact -> impact.outcome().changes().stream())
 						.toList()), impacts.getLast().lost().keySet(), Takeover.Undo.NOTHING);
 	}
 
@@ -171,7 +172,7 @@ public final class EditCib {
 	}
 
 	/** For the time of an apply. Loading the design ends it. */
-	public static void addMaintenance(Forecast forecast, StepBuilder step) {
+	public static void addMaintenance(PredictedCluster forecast, StepBuilder step) {
 		List<String> members = forecast.draft().members();
 		step.add(Marks.set(members, Marks.MAINTENANCE))
 				.run(Risk.SERVICES, members.subList(0, 1), "crm_attribute --name " + LiveCib.MAINTENANCE_MODE
@@ -180,7 +181,7 @@ public final class EditCib {
 	}
 
 	/** Removes a node that has left. */
-	public static void addForget(Forecast forecast, StepBuilder step, String uname) {
+	public static void addForget(PredictedCluster forecast, StepBuilder step, String uname) {
 		step.requires(Guards.isNoMember(uname))
 				.run(Risk.QUORUM, forecast.draft().members().subList(0, 1),
 				"crm_node --force --remove " + quote(uname));

@@ -13,7 +13,7 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 	/** With start-failure-is-fatal=false, and for a promotion, Pacemaker itself may never give up. */
 	static final int TRIES = 3;
 
-	static List<FailedArrival> between(Sighting before, Sighting now) {
+	static List<FailedArrival> between(QuickStatus before, QuickStatus now) {
 		List<FailedArrival> found = new ArrayList<>();
 		for (CrmMon.Failure failure : now.monitor().report().failures()) {
 			String id = failure.resource();
@@ -32,7 +32,7 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 		return found;
 	}
 
-	private static boolean isFinal(CrmMon.Failure failure, Sighting now) {
+	private static boolean isFinal(CrmMon.Failure failure, QuickStatus now) {
 		// These exit codes close the node whatever the count is.
 		return failure.attributes().getOrDefault("exitcode", "").matches("[2-6]") || now.monitor().report().failCounts()
 				.stream().anyMatch(count -> count.resource().equals(failure.resource())
@@ -40,7 +40,7 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 	}
 
 	/** A later try has worked, and going back would be another outage. */
-	private static boolean hasRecovered(CrmMon.Failure failure, Sighting now) {
+	private static boolean hasRecovered(CrmMon.Failure failure, QuickStatus now) {
 		return now.monitor().inService().contains(failure.resource())
 				&& now.isActive(failure.resource(), failure.node()) && now.monitor().report().instances().stream()
 						.filter(CrmMon.Instance::isChanging).map(CrmMon.Instance::id)
@@ -48,12 +48,12 @@ record FailedArrival(CrmMon.Failure failure, CrmMon.Resource top) {
 	}
 
 	/** The primitives that have clients to lose. */
-	static Set<String> movable(Sighting before) {
+	static Set<String> movable(QuickStatus before) {
 		return InService.lost(before.monitor().report().resources(), List.of(), Set.of()).keySet();
 	}
 
 	/** Those of them whose next failure would be news. */
-	static Set<String> watched(Sighting before, Sighting now) {
+	static Set<String> watched(QuickStatus before, QuickStatus now) {
 		Set<String> ids = new TreeSet<>(movable(before));
 		now.monitor().report().failCounts().stream().filter(count -> count.count() >= TRIES)
 				.forEach(count -> ids.remove(count.resource()));

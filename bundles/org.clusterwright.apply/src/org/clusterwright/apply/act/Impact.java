@@ -21,18 +21,18 @@ import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /** What Pacemaker's answer to an act means for services and data, and so which consent and guards the act needs. */
-public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcome outcome) {
+public record Impact(PredictedCluster forecast, ClusterMonitor before, Simulation.Outcome outcome) {
 	private static final Set<ResourceChange.Kind> RESTARTS = Set.of(ResourceChange.Kind.RESTART,
 			ResourceChange.Kind.START);
 
 	/** Takes the forecast past an edit and events. Empty if nothing can be predicted. */
-	static Optional<Impact> of(Forecast forecast, UnaryOperator<CibElement> edit, String... events)
+	static Optional<Impact> of(PredictedCluster forecast, UnaryOperator<CibElement> edit, String... events)
 			throws IOException {
 		Optional<ClusterMonitor> before = forecast.monitor().filter(_ -> forecast.isPossible());
 		List<ResourceChange> changes = forecast.after(edit, events);
@@ -45,8 +45,8 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 		return before.lostBy(outcome.monitor());
 	}
 
-	Departures departures() {
-		return Departures.of(outcome.changes());
+	MovingServices departures() {
+		return MovingServices.of(outcome.changes());
 	}
 
 	/** Whether a service leaves a node for another. */
@@ -135,10 +135,11 @@ public record Impact(Forecast forecast, ClusterMonitor before, Simulation.Outcom
 			String top = outcome.after().configuration().byId().get(copy.id()).topResource().id();
 			String advice = "First use " + operate("ban", top, copy.uname())
 					+ ", and clear that ban when the node is back.";
-			if (Replica.isPromotedAtOnce(earlier.report(), copy.id())) {
+			if (DatabaseReplica.isPromotedAtOnce(earlier.report(), copy.id())) {
 				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ", and lose the writes that it has missed. "
 						+ advice);
-			} else if (!Replica.isAwaitedByAgent(earlier.report(), copy.id()) && state.quorateMonitor().isPresent()
+			} else if (!DatabaseReplica.isAwaitedByAgent(earlier.report(), copy.id()) && state.quorateMonitor()
+					.isPresent()
 					&& copy.unchecked(state).isPresent()) {
 				forecast.draft().refuse(RefusalCode.STALE_COPY, event + ". It is not known whether its agent waits "
 						+ "until it has caught up. " + advice + ReplicaIsCurrent.CHECK_YOURSELF);

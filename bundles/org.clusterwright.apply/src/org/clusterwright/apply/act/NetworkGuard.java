@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.walk.AddressMoves;
 import org.clusterwright.model.values.Address;
@@ -70,7 +70,8 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 			String unit = "[Unit]\nDescription=Undo a network change that was not confirmed\nDefaultDependencies=no\n"
 					+ "After=local-fs.target\n[Service]\nExecStart=/bin/sh " + SCRIPT + "\n";
 			// After an interrupted change, the list from before it is the one that counts.
-			step.add(new Commands.Quiet(Risk.CONNECTIONS, List.of(node), "[ -e " + SCRIPT + " ] || { for address in "
+			step.add(new ShellActions.Quiet(Risk.CONNECTIONS, List.of(node), "[ -e " + SCRIPT
+					+ " ] || { for address in "
 					+ Scripts.words(addresses()) + "; do { ! " + PING + " || echo \"$address\"; } & done; wait; } > "
 					+ REACHED + "\n" + Scripts.print(script) + " > " + SCRIPT + "\n" + Scripts.print(unit) + " > "
 					+ UNIT_FILE + "\nmkdir -p \"$(dirname " + WANTED + ")\"; ln -sf " + UNIT_FILE + " " + WANTED
@@ -92,7 +93,7 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 				+ " || { echo \"$address does not answer\"; exit 1; }; done",
 				"it reaches every host that it reached before",
 				REVERT_AFTER.dividedBy(2));
-		step.add(new Commands.Quiet(Risk.NONE, nodes, "[ -e " + SCRIPT
+		step.add(new ShellActions.Quiet(Risk.NONE, nodes, "[ -e " + SCRIPT
 				+ " ] || { echo the node has undone the change; exit 1; }\n"
 				+ "rm -f " + WANTED + "; systemctl stop " + UNIT + "; rm -f " + UNIT_FILE + " " + SCRIPT + " " + REACHED
 				+ "; systemctl daemon-reload"));

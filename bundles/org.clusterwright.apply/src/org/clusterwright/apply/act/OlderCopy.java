@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /** A former primary that may have missed writes, so that no way back may lead to it. */
 record OlderCopy(CibElement primitive, String uname) {
-	static List<OlderCopy> between(Sighting before, Sighting now) {
+	static List<OlderCopy> between(QuickStatus before, QuickStatus now) {
 		List<OlderCopy> copies = new ArrayList<>();
 		for (CrmMon.Instance old : before.monitor().report().instances()) {
 			for (String uname : old.isPromoted() ? old.nodes() : List.<String>of()) {
@@ -25,7 +25,7 @@ record OlderCopy(CibElement primitive, String uname) {
 		return copies;
 	}
 
-	private static boolean isBehind(String id, String uname, Sighting before, Sighting now) {
+	private static boolean isBehind(String id, String uname, QuickStatus before, QuickStatus now) {
 		if (!Collections.disjoint(before.monitor().promoted(id), now.monitor().promoted(id))) {
 			return false;
 		} else if (now.lostSince(before).stream().anyMatch(lost -> !lost.equals(uname) && before.isActive(id, lost))) {
@@ -35,7 +35,7 @@ record OlderCopy(CibElement primitive, String uname) {
 			}
 		}
 		// DRBD brings its own copy up to date when the two connect.
-		if (!Replica.ids(before.monitor().report()).contains(id)) {
+		if (!DatabaseReplica.ids(before.monitor().report()).contains(id)) {
 			return false;
 		}
 		boolean wasRefused = FailedArrival.between(before, now).stream().anyMatch(failed -> failed.id().equals(id));
@@ -44,7 +44,7 @@ record OlderCopy(CibElement primitive, String uname) {
 	}
 
 	/** Another copy may have been the primary for a while. */
-	private static List<String> roleChanges(Sighting seen, String id, String uname) {
+	private static List<String> roleChanges(QuickStatus seen, String id, String uname) {
 		return seen.cib().all("node_state").filter(node -> !node.get("uname").equals(uname))
 				.flatMap(node -> node.all("lrm_rsc_op"))
 				.filter(result -> result.get("operation_key").matches(Pattern.quote(id) + "_(promote|demote)_0"))

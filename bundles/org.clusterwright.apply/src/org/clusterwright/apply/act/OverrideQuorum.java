@@ -9,14 +9,14 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.CibValues;
 import org.clusterwright.model.text.WordList;
 
 /** Starts the cluster without some of its nodes. Those may be running behind a broken link, with newer data. */
-public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String> absent) {
+public record OverrideQuorum(PredictedCluster forecast, List<String> nodes, List<String> absent) {
 	/** What a survey has to ask for it. */
 	public static final String QUESTION = Scripts.resource(OverrideQuorum.class, "disks.sh");
 	private static final String HAS_QUORUM = "corosync-quorumtool -s | grep -q '^Quorate: *Yes'";
@@ -32,8 +32,8 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 			step.note("If no fence device reaches " + missing + ", this waits. Then cut the power there, and "
 					+ "meanwhile use confirm-fenced.");
 		}
-		step.add(new Vouch(List.of(), true));
-		absent.forEach(node -> Vouch.requireOff(draft, forecast.shells(), step, node, doubt.isEmpty()));
+		step.add(new NodeOffConsent(List.of(), true));
+		absent.forEach(node -> NodeOffConsent.requireOff(draft, forecast.shells(), step, node, doubt.isEmpty()));
 		warnOfData(draft, missing);
 
 		StartNodes start = new StartNodes(forecast);
@@ -50,11 +50,11 @@ public record OverrideQuorum(Forecast forecast, List<String> nodes, List<String>
 
 	private Optional<String> whyFencingProvesNothing() {
 		CibElement cib = forecast.live().live();
-		if (Stream.of("stonith-enabled", "startup-fencing").flatMap(name -> Fencing.property(cib, name).stream())
+		if (Stream.of("stonith-enabled", "startup-fencing").flatMap(name -> FenceNode.property(cib, name).stream())
 				.anyMatch(value -> !CibElement.isTrue(value))) {
 			return Optional.of("Pacemaker does not fence first");
 		}
-		return Fencing.property(cib, "stonith-watchdog-timeout").filter(CibValues::mayWaitForWatchdog)
+		return FenceNode.property(cib, "stonith-watchdog-timeout").filter(CibValues::mayWaitForWatchdog)
 				.map(_ -> "Fencing by watchdog only waits, and nodes that have quorum do not reset");
 	}
 

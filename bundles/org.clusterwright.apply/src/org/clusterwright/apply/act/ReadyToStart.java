@@ -23,8 +23,8 @@ import org.clusterwright.apply.state.StartSurvey;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
@@ -87,16 +87,16 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	 *
 	 * @return the warnings that remain, in sentences
 	 */
-	public static List<String> requireForUpdate(Forecast forecast, List<String> rebooting) throws IOException {
+	public static List<String> requireForUpdate(PredictedCluster forecast, List<String> rebooting) throws IOException {
 		return require(forecast, rebooting, false);
 	}
 
 	/** The same, and each service has to answer. The nodes know its ports even if it listens on none. */
-	public static List<String> requireForDrill(Forecast forecast, List<String> rebooting) throws IOException {
+	public static List<String> requireForDrill(PredictedCluster forecast, List<String> rebooting) throws IOException {
 		return require(forecast, rebooting, !forecast.draft().isSimulated());
 	}
 
-	private static List<String> require(Forecast forecast, List<String> rebooting, boolean needsAnswers)
+	private static List<String> require(PredictedCluster forecast, List<String> rebooting, boolean needsAnswers)
 			throws IOException {
 		Draft draft = forecast.draft();
 		Optional<ReadyToStart> check = ofRunning(forecast, draft.members());
@@ -122,16 +122,16 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	}
 
 	/** While a node that has other programs now is still in standby. */
-	static void addBeforeReturn(Forecast forecast, StepBuilder step, String node) {
+	static void addBeforeReturn(PredictedCluster forecast, StepBuilder step, String node) {
 		ofRunning(forecast, List.of(node)).ifPresent(step::add);
 	}
 
-	private static Optional<ReadyToStart> ofRunning(Forecast forecast, List<String> nodes) {
+	private static Optional<ReadyToStart> ofRunning(PredictedCluster forecast, List<String> nodes) {
 		return of(forecast, everywhere(forecast.cib(), nodes), Optional.empty(), Demand.ALL);
 	}
 
 	/** Before the design's CIB is loaded, when the nodes have its packages and files. */
-	public static void addBeforeLoad(Forecast forecast, StepBuilder step, UnaryOperator<CibElement> load)
+	public static void addBeforeLoad(PredictedCluster forecast, StepBuilder step, UnaryOperator<CibElement> load)
 			throws IOException {
 		CibElement next = load.apply(forecast.cib());
 		Draft draft = forecast.draft();
@@ -146,7 +146,7 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 	}
 
 	/** Before services stop that are to start on the same node again. */
-	static void addBeforeRestart(Forecast forecast, StepBuilder step, String node, List<String> ids) {
+	static void addBeforeRestart(PredictedCluster forecast, StepBuilder step, String node, List<String> ids) {
 		Map<String, List<String>> targets = everywhere(forecast.cib(), List.of(node));
 		targets.keySet().retainAll(ids);
 		of(forecast, targets, Optional.empty(), Demand.ALL).ifPresent(step::add);
@@ -159,14 +159,14 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 		return targets;
 	}
 
-	private static Map<String, List<String>> arrivals(Forecast forecast, List<ResourceChange> changes) {
+	private static Map<String, List<String>> arrivals(PredictedCluster forecast, List<ResourceChange> changes) {
 		Map<String, String> names = new HashMap<>();
 		forecast.draft().state().nodes().forEach(node -> names.put(forecast.draft().uname(node), node.name()));
 		return StartSurvey.arrivals(changes, uname -> names.getOrDefault(uname, uname));
 	}
 
 	/** A rollback is somebody's way out, and is not held up. */
-	private static Optional<ReadyToStart> of(Forecast forecast, Map<String, List<String>> targets,
+	private static Optional<ReadyToStart> of(PredictedCluster forecast, Map<String, List<String>> targets,
 			Optional<CibElement> planned, Demand demand) {
 		Draft draft = forecast.draft();
 		if (targets.isEmpty() || draft.isRollback()) {
@@ -178,7 +178,7 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 		return Optional.of(new ReadyToStart(new StartSurvey(draft.nodes(), targets, planned), demand));
 	}
 
-	private ClusterReadiness judgeNow(Forecast forecast) throws IOException {
+	private ClusterReadiness judgeNow(PredictedCluster forecast) throws IOException {
 		ClusterReadiness answers = survey.ask(forecast.shells());
 		obstacle(answers, forecast.draft()::warn).ifPresent(why -> forecast.draft().refuse(RefusalCode.NOT_READY, why));
 		return answers;

@@ -7,8 +7,8 @@ import java.util.List;
 
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -51,11 +51,11 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 		out.script().as(Role.ORDERED, () -> {
 			out.run(Action.on(nodes), start);
 			// The start is repeated, because the script goes on with this command after a reboot.
-			new Commands.Await(nodes, "{ " + RUNS + " || { " + start + " && " + isComplete + "; }; }",
+			new ShellActions.Await(nodes, "{ " + RUNS + " || { " + start + " && " + isComplete + "; }; }",
 					"corosync has " + members + (members == 1 ? " node" : " nodes") + " (if it does not, reboot "
 							+ WordList.of(nodes) + ", and go on here)", JOIN).describe(out);
 			out.run(Action.on(nodes), "systemctl start pacemaker");
-			new Commands.Await(nodes, ClusterMonitor.COMMAND
+			new ShellActions.Await(nodes, ClusterMonitor.COMMAND
 					+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
 					"Pacemaker has the node online", JOIN).describe(out);
 		});
@@ -86,12 +86,12 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 					+ RichText.value(Standby.lasting(uname, "--delete")) + ", and repair that first. If "
 					+ RichText.value(name) + " is dead, leave out the next commands, and keep it off the network "
 					+ "until they have run there.");
-			String file = quote(CorosyncSettings.PATH);
+			String file = quote(CmapSettings.PATH);
 			out.run(Action.on(List.of(name)), String.join("\n", StopNode.PACEMAKER, StopNode.COROSYNC,
 					"systemctl --quiet disable pacemaker corosync",
 					"[ ! -f " + file + " ] || mv --backup=numbered " + file + " " + file + ".removed"));
 		});
-		new Commands.Require(List.of(leader), entry + "'online=\"true\"|resources_running=\"[1-9]'; }", name
+		new ShellActions.Require(List.of(leader), entry + "'online=\"true\"|resources_running=\"[1-9]'; }", name
 				+ " is still in the cluster, or may still run services. Stop the cluster there. If it is dead, have it "
 				+ "fenced first.").describe(out);
 	}

@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.NftRules;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.formats.setup.PublishedPorts;
 import org.clusterwright.model.text.ShellQuote;
 
@@ -102,7 +102,7 @@ public record ReloadFirewall(Draft draft) {
 				"echo " + ShellQuote.single(head) + " > " + draftFile,
 				lines.stream().map(line -> "echo " + ShellQuote.single(line) + " >> " + draftFile)
 						.collect(Collectors.joining("\n")), "mv " + draftFile + " " + KEPT_POLICY)
-				.leadsTo(new Transition.Written(node, KEPT_POLICY,
+				.leadsTo(new StepTransition.Written(node, KEPT_POLICY,
 						Optional.of(head + "\n" + String.join("\n", lines) + "\n")));
 	}
 
@@ -124,7 +124,7 @@ public record ReloadFirewall(Draft draft) {
 	/** Removes firewalld's policy with the kept rules. The next reload ends them. */
 	public void addRemoval(StepBuilder step, List<String> nodes) {
 		step.run(Risk.NONE, nodes, "rm -f " + KEPT_POLICY);
-		nodes.forEach(node -> step.leadsTo(new Transition.Written(node, KEPT_POLICY, Optional.empty())));
+		nodes.forEach(node -> step.leadsTo(new StepTransition.Written(node, KEPT_POLICY, Optional.empty())));
 	}
 
 	public static List<FileChange> rulesets(List<FileChange> files) {
@@ -142,14 +142,14 @@ public record ReloadFirewall(Draft draft) {
 			step.reload(Risk.CONNECTIONS.unchecked("dropping firewalld's runtime settings and closed ports"), nodes,
 					commands.toArray(String[]::new));
 		}
-		nodes.forEach(node -> step.leadsTo(new Transition.InEffect(node, FileKind.FIREWALL)));
+		nodes.forEach(node -> step.leadsTo(new StepTransition.InEffect(node, FileKind.FIREWALL)));
 	}
 
 	/** Loads the file that the nodes have by then. */
 	public void addLoad(StepBuilder step, List<String> nodes) {
 		step.reload(Risk.CONNECTIONS, nodes, "nft -f " + NFTABLES);
 		for (String node : nodes) {
-			step.leadsTo(new Transition.InEffect(node, FileKind.FIREWALL));
+			step.leadsTo(new StepTransition.InEffect(node, FileKind.FIREWALL));
 			Optional<String> written = draft.node(node).answer("firewall-file").ifKnown();
 			step.risks(riskOf(ownRules(node, "firewall"), ownRules(node, "firewall-file")));
 			if (FileChange.statements(draft.design().text(node, NFTABLES)).contains("flush ruleset")) {
@@ -162,7 +162,7 @@ public record ReloadFirewall(Draft draft) {
 
 	/** What a listing has in the chains of the node's file. Empty unless both listings are known. */
 	public Optional<String> ownRules(String node, String heading) {
-		NodeState state = draft.node(node);
+		SurveyedNode state = draft.node(node);
 		return state.answer("firewall").ifKnown().flatMap(_ -> state.answer("firewall-file").ifKnown())
 				.map(file -> new NftRules(state.section(heading)).partOf(new NftRules(file)));
 	}

@@ -16,10 +16,10 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.agents.ParameterKind;
 import org.clusterwright.model.constraints.CibResource;
@@ -33,14 +33,14 @@ import org.clusterwright.model.text.WordList;
  * stopped and set aside before they change. Until the design is loaded, the next plan finds the same work.
  */
 public final class RenewContainers {
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final String speaker;
 	private final List<CibResource> reused;
 	/** As the cluster has them. */
 	private final List<CibResource> outdated = new ArrayList<>();
 
 	/** @param speaker the node that edits the CIB */
-	public RenewContainers(Forecast forecast, String speaker) {
+	public RenewContainers(PredictedCluster forecast, String speaker) {
 		this.forecast = forecast;
 		this.speaker = speaker;
 		reused = containers(forecast.live().design()).stream()
@@ -106,7 +106,7 @@ public final class RenewContainers {
 			step.require(draft.members(), "{ ! command -v %1$s || %1$s ps; } > /dev/null".formatted(engine),
 					"Start " + engine + " there, so that its old container can be set aside.");
 		}
-		Action rename = new Commands.Run(Risk.DATA, draft.members(),
+		Action rename = new ShellActions.Run(Risk.DATA, draft.members(),
 				outdated.stream().map(RenewContainers::setAside).collect(Collectors.joining("\n")));
 		if (forecast.isStopped()) {
 			step.add(rename);
@@ -120,7 +120,8 @@ public final class RenewContainers {
 		}
 		CibPush start = new CibPush(speaker, forecast, CibEdits::withoutStops,
 				new CibPush.Expected(List.of(), Optional.empty(), List.of(), Set.of()), "");
-		step.add(new Attempt(List.of(rename), List.of(start), "It has been started again, with its old settings."));
+		step.add(new RevertibleActions(List.of(rename), List.of(start),
+				"It has been started again, with its old settings."));
 		return stops;
 	}
 

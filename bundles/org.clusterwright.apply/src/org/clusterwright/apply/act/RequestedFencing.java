@@ -17,9 +17,9 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.text.WordList;
@@ -52,7 +52,7 @@ record RequestedFencing(String name, String command, List<String> others, String
 		}
 		Optional<String> failure = Optional.empty();
 		try {
-			new Commands.Run(risk(), nodes(), command).perform(site);
+			new ShellActions.Run(risk(), nodes(), command).perform(site);
 		} catch (InterruptedIOException e) {
 			throw e;
 		} catch (IOException e) {

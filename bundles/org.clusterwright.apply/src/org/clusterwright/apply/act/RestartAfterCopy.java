@@ -12,7 +12,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Recovery;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -27,14 +27,14 @@ import org.clusterwright.formats.setup.CopyFilesStep;
  * @param users  the resources that stop
  * @param manual the commands that start the service in a procedure
  */
-public record RestartAfterCopy(Forecast forecast, String node, List<String> users, String manual)
+public record RestartAfterCopy(PredictedCluster forecast, String node, List<String> users, String manual)
 		implements Recovery {
 	@Override
 	public Optional<String> recover(Site site) throws IOException {
 		if (site.lostNodes().contains(node)) {
 			cancelCopy(site);
 		}
-		Sighting now = sighting(site);
+		QuickStatus now = quickStatus(site);
 		if (now.cib().configuration().all().stream().filter(CibElement::isResource)
 				.noneMatch(CibEdits::isStoppedByApply)) {
 			return Optional.empty();
@@ -65,14 +65,14 @@ public record RestartAfterCopy(Forecast forecast, String node, List<String> user
 	}
 
 	/** The node that copies is asked last, because it may be the one that hangs. */
-	private Sighting sighting(Site site) throws IOException {
+	private QuickStatus quickStatus(Site site) throws IOException {
 		List<String> members = new ArrayList<>(forecast.draft().members());
 		members.remove(node);
 		members.add(node);
 		List<String> reasons = new ArrayList<>();
 		for (String member : members) {
 			try {
-				return Sighting.on(site, member);
+				return QuickStatus.on(site, member);
 			} catch (InterruptedIOException e) {
 				throw e;
 			} catch (IOException e) {

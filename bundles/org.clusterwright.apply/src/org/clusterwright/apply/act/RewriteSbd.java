@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.NodesAreOnline;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.sbd.SbdHeader;
@@ -64,7 +64,7 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 		Optional<SbdHeader> old = draft.members().stream().flatMap(node -> draft.node(node).sbd().stream())
 				.flatMap(sbd -> sbd.header(header.disk()).stream()).findFirst();
 		step.show("the header of " + header.disk(), old.map(SbdHeader::timeouts).orElse(""), header.timeouts())
-				.add(new Commands.Run(Risk.FENCING.and(Risk.DATA), draft.nodes().subList(0, 1), condition
+				.add(new ShellActions.Run(Risk.FENCING.and(Risk.DATA), draft.nodes().subList(0, 1), condition
 				+ sbd(header.disk()) + " -1 "
 						+ header.watchdog() + " -2 " + header.allocate() + " -3 " + header.loop() + " -4 "
 						+ header.msgwait() + " create", old.isPresent() ? Effect.RELOAD : Effect.DESTROYS_DATA));
@@ -74,7 +74,7 @@ public record RewriteSbd(Draft draft, List<SbdHeader> headers) {
 	}
 
 	/** No node may leave meanwhile: without its disks, the other of two would reset itself. */
-	public void addWhileRunning(Forecast forecast, StepBuilder step) {
+	public void addWhileRunning(PredictedCluster forecast, StepBuilder step) {
 		List<String> members = draft.members();
 		List<String> everyone = Stream.concat(members.stream(), draft.absentNodes().stream()).toList();
 		forecast.require(step, new NodesAreOnline(draft.unames(everyone), List.of()));

@@ -8,9 +8,9 @@ import java.util.List;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.constraints.CibResource;
@@ -36,7 +36,7 @@ public record ServerReload(List<String> nodes, CibResource resource, ReloadableS
 					String.join(",", AgentNeeds.facts(resource.agent(), "process")),
 					isReloadable ? "reload" : "restart", path));
 		}
-		return new Commands.Quiet(Risk.NONE, nodes, script(command));
+		return new ShellActions.Quiet(Risk.NONE, nodes, script(command));
 	}
 
 	private static String script(String command) {

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 
 /** Runs commands, if there are any, and waits for what Pacemaker does about them. */
@@ -17,7 +17,8 @@ record SettleWait(String node, List<String> commands) implements WaitingAction {
 
 	@Override
 	public void perform(Site site, Collection<String> watched) throws IOException {
-		new Commands.Run(risk(), nodes(), String.join("\n", commandLines())).perform(site, Settling.watching(watched));
+		new ShellActions.Run(risk(), nodes(), String.join("\n", commandLines()))
+				.perform(site, Settling.watching(watched));
 	}
 
 	@Override

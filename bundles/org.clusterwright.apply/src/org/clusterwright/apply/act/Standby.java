@@ -19,12 +19,12 @@ import org.clusterwright.apply.guard.IdleServices;
 import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -32,7 +32,7 @@ import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.text.WordList;
 
 /** Empties a node. If its services do not arrive elsewhere, they get it back. */
-public record Standby(Forecast forecast, String name, String uname) {
+public record Standby(PredictedCluster forecast, String name, String uname) {
 	/** How long it lasts. */
 	enum Term {
 		/** Until it is ended, so that a node which starts the cluster at boot gets no service too early. */
@@ -128,7 +128,8 @@ public record Standby(Forecast forecast, String name, String uname) {
 			// It may be half changed, and is no place to go back to.
 			actions.forEach(step::add);
 		} else {
-			step.add(new Takeover(forecast, actions, term == Term.LASTING ? Departures.from(uname) : Departures.URGENT,
+			step.add(new Takeover(forecast, actions, term == Term.LASTING ? MovingServices.from(uname)
+					: MovingServices.URGENT,
 					impact.map(known -> known.lost().keySet()).orElse(Set.of()),
 					undo(term, List.of(Marks.clear(node, Marks.STANDBY)))));
 		}
@@ -158,7 +159,7 @@ public record Standby(Forecast forecast, String name, String uname) {
 	List<Action> begin(Term term) {
 		List<String> node = List.of(name);
 		List<Action> actions = new ArrayList<>(List.of(Marks.set(node, Marks.STANDBY),
-				new Commands.Run(Risk.SERVICES, node, command(term, "--update on"))));
+				new ShellActions.Run(Risk.SERVICES, node, command(term, "--update on"))));
 		if (term == Term.UNTIL_RESTART) {
 			actions.add(new Check(List.of(Guards.standbyHasBegun(List.of(uname)))));
 		}

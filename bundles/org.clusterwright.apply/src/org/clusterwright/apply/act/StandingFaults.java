@@ -21,7 +21,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
@@ -67,7 +67,7 @@ public record StandingFaults(Site site, Supplier<ClientCheck> checks, Map<Client
 	}
 
 	private static void run(Shells shells, ClusterState state, String command) throws IOException {
-		Shells.inParallel(state.nodes().stream().map(NodeState::name).toList(),
+		Shells.inParallel(state.nodes().stream().map(SurveyedNode::name).toList(),
 				node -> shells.onAny(List.of(node), ServedRecord.FUNCTIONS + command, LIMIT));
 	}
 

@@ -20,18 +20,18 @@ import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.guard.ReplicasAreReady;
 import org.clusterwright.apply.guard.ServicesRemain;
 import org.clusterwright.apply.guard.VersionCanJoin;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
 /** Starts the cluster on nodes. One is back only when it could take over. */
-public record StartNodes(Forecast forecast) {
+public record StartNodes(PredictedCluster forecast) {
 	private static final Duration JOIN = Duration.ofMinutes(5);
 
 	/** Pacemaker starts only when corosync has this many nodes, so that it fences none for being late. */
@@ -50,8 +50,8 @@ public record StartNodes(Forecast forecast) {
 		if (!forecast.live().isAsFound() && draft.design().manages(ManagedPart.COROSYNC)) {
 			return QuorumDevice.of(draft.cluster()).isPresent();
 		}
-		return draft.state().nodes().stream().flatMap(node -> node.file(CorosyncSettings.PATH).stream())
-				.map(CorosyncSettings::parse).anyMatch(CorosyncSettings::hasQuorumDevice);
+		return draft.state().nodes().stream().flatMap(node -> node.file(CmapSettings.PATH).stream())
+				.map(CmapSettings::parse).anyMatch(CmapSettings::hasQuorumDevice);
 	}
 
 	void addCorosync(StepBuilder step, List<String> nodes, int members) {
@@ -60,7 +60,7 @@ public record StartNodes(Forecast forecast) {
 				.await(nodes,
 				"[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge " + members + " ]",
 				"corosync has " + members + (members == 1 ? " node" : " nodes"), JOIN)
-				.leadsTo(new Transition.Joined(nodes));
+				.leadsTo(new StepTransition.Joined(nodes));
 	}
 
 	void addPacemaker(StepBuilder step, List<String> nodes) {
@@ -94,7 +94,7 @@ public record StartNodes(Forecast forecast) {
 		int first = step.actionCount();
 		standby.addEnd(step);
 		step.add(new SettleWait(name));
-		Departures failbacks = Departures.of(forecastReturn(step, name)).orAnyInDrill();
+		MovingServices failbacks = MovingServices.of(forecastReturn(step, name)).orAnyInDrill();
 		awaitCopies(step, name);
 		checks.run();
 		if (forecast.isPossible() && forecast.monitor().isPresent()) {

@@ -15,25 +15,25 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.NodeIsGone;
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 
 /**
  * Stops the cluster on all nodes that run it. The services stop first, so none moves to the node that stops last, and
  * all DRBD copies end up the same.
  */
-public record StopCluster(Forecast forecast, List<String> nodes) {
+public record StopCluster(PredictedCluster forecast, List<String> nodes) {
 	/** Pacemaker would leave such resources running, and go. */
-	public static void refuseIfFrozen(Forecast forecast, String what) {
+	public static void refuseIfFrozen(PredictedCluster forecast, String what) {
 		forecast.live().holdsInForce().stream().filter(Hold::freezes).findFirst().ifPresent(hold -> forecast.draft()
 				.refuse(RefusalCode.HELD, "This change has to " + what + ", which is not safe while " + hold.sentence()
 						+ ". End that first, with "
@@ -54,7 +54,7 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 			forecast.setOwnProperty(LiveCib.STOP_ALL, Marks.HELD);
 		}
 		forecast.stopCluster();
-		step.leadsTo(new Transition.Loaded(forecast.cib()));
+		step.leadsTo(new StepTransition.Loaded(forecast.cib()));
 		stopDaemons(step);
 	}
 
@@ -93,12 +93,12 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 	}
 
 	private String speaker() {
-		return forecast.draft().state().speaker().map(NodeState::name).orElse(forecast.draft().members().getFirst());
+		return forecast.draft().state().speaker().map(SurveyedNode::name).orElse(forecast.draft().members().getFirst());
 	}
 
 	private void stopServices(StepBuilder step) {
 		Draft draft = forecast.draft();
-		step.add(Marks.set(draft.members(), Marks.HELD)).add(new Commands.Run(Risk.SERVICES, List.of(speaker()),
+		step.add(Marks.set(draft.members(), Marks.HELD)).add(new ShellActions.Run(Risk.SERVICES, List.of(speaker()),
 				"crm_attribute --name " + LiveCib.STOP_ALL + " --update true\n" + CibPush.SETTLE, Effect.FULL_STOP));
 		if (draft.state().quorateMonitor().isPresent()) {
 			step.requires(Guards.nodesAreEmpty(draft.unames(running())));
@@ -112,15 +112,15 @@ public record StopCluster(Forecast forecast, List<String> nodes) {
 		if (!running().isEmpty()) {
 			refuseIfFrozen(forecast, "stop the cluster");
 		}
-		step.add(Marks.set(nodes, Marks.STOPPED)).add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.PACEMAKER,
+		step.add(Marks.set(nodes, Marks.STOPPED)).add(new ShellActions.Run(Risk.MEMBERSHIP, nodes, StopNode.PACEMAKER,
 				Effect.FULL_STOP))
-				.add(new Commands.Run(Risk.MEMBERSHIP, nodes, StopNode.COROSYNC, Effect.FULL_STOP))
-				.leadsTo(new Transition.Left(nodes));
+				.add(new ShellActions.Run(Risk.MEMBERSHIP, nodes, StopNode.COROSYNC, Effect.FULL_STOP))
+				.leadsTo(new StepTransition.Left(nodes));
 	}
 
 	private void nameServices(StepBuilder step) {
 		Map<String, CibElement> resources = forecast.cib().byId();
-		step.interrupts(forecast.draft().state().speaker().flatMap(NodeState::monitor)
+		step.interrupts(forecast.draft().state().speaker().flatMap(SurveyedNode::monitor)
 				.map(monitor -> monitor.running().keySet()).orElse(resources.keySet()).stream().map(resources::get)
 				.filter(r -> r != null && r.tag().equals("primitive") && !Impact.isSupport(forecast.live(), r))
 				.map(r -> forecast.live().serviceName(r.topResource().id())).sorted().toList());

@@ -11,19 +11,19 @@ import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.guard.QuorumRemains;
 import org.clusterwright.apply.guard.QuorumReturns;
 import org.clusterwright.apply.guard.VersionCanJoin;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.status.readers.CrmMon;
 
 /** Stops Pacemaker and corosync on one node, once the others have its services, its data and enough votes. */
-public record StopNode(Forecast forecast, String name, String uname) {
+public record StopNode(PredictedCluster forecast, String name, String uname) {
 	static final String PACEMAKER = "systemctl stop pacemaker";
 	/** This also stops corosync-qdevice and sbd, whose units require it. */
 	static final String COROSYNC = "systemctl stop corosync";
@@ -72,8 +72,9 @@ public record StopNode(Forecast forecast, String name, String uname) {
 			standby.addDropLasting(step, draft.state().speaker().orElseThrow().name());
 		}
 		step.add(Marks.set(node, Marks.OUT))
-				.add(new Commands.Run(Risk.MEMBERSHIP, node, PACEMAKER + "\n" + COROSYNC, Effect.ONE_NODE_AT_A_TIME))
-				.leadsTo(new Transition.Left(node));
+				.add(new ShellActions.Run(Risk.MEMBERSHIP, node, PACEMAKER + "\n" + COROSYNC,
+				Effect.ONE_NODE_AT_A_TIME))
+				.leadsTo(new StepTransition.Left(node));
 	}
 
 	private List<Precondition> mayLeave(boolean isMember) {

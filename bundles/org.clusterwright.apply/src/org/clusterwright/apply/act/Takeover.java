@@ -13,7 +13,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -21,11 +21,12 @@ import org.clusterwright.model.text.WordList;
 
 /**
  * Actions that send services to other nodes, and the wait until clients are served there. If the services do not
- * arrive, it takes the {@link WayBack}. What the user cancels stays, to be resumed.
+ * arrive, it takes the {@link MoveRevert}. What the user cancels stays, to be resumed.
  *
  * @param excused the primitives of which the plan has said that they will not arrive
  */
-record Takeover(Forecast forecast, List<Action> parts, Departures departures, Set<String> excused, Undo undo)
+record Takeover(PredictedCluster forecast, List<Action> parts, MovingServices departures, Set<String> excused,
+		Undo undo)
 		implements Action {
 	/**
 	 * What opens the old node again.
@@ -49,17 +50,17 @@ record Takeover(Forecast forecast, List<Action> parts, Departures departures, Se
 
 	@Override
 	public void perform(Site site) throws IOException {
-		Witnesses witnesses = new Witnesses(site, nodes().getFirst(), forecast.draft().nodes());
-		Sighting before = witnesses.look();
+		PolledNodes witnesses = new PolledNodes(site, nodes().getFirst(), forecast.draft().nodes());
+		QuickStatus before = witnesses.look();
 		try (AwaitClients clients = new AwaitClients(site, forecast, witnesses, before)) {
 			clients.learn(departures, excused);
-			WayBack wayBack = new WayBack(site, forecast, witnesses, before, excused, clients);
+			MoveRevert wayBack = new MoveRevert(site, forecast, witnesses, before, excused, clients);
 			move(site, witnesses, before, wayBack);
 			wayBack.awaitClients(undo);
 		}
 	}
 
-	private void move(Site site, Witnesses witnesses, Sighting before, WayBack wayBack) throws IOException {
+	private void move(Site site, PolledNodes witnesses, QuickStatus before, MoveRevert wayBack) throws IOException {
 		try {
 			for (Action part : parts) {
 				if (part instanceof WaitingAction waiting) {
@@ -82,9 +83,9 @@ record Takeover(Forecast forecast, List<Action> parts, Departures departures, Se
 	}
 
 	/** Lets Pacemaker try further nodes, and refuses once waiting is of no use. */
-	private void follow(Site site, Witnesses witnesses, Sighting before, WayBack wayBack) throws IOException {
+	private void follow(Site site, PolledNodes witnesses, QuickStatus before, MoveRevert wayBack) throws IOException {
 		Set<String> watched = FailedArrival.watched(before, before);
-		for (Sighting now = witnesses.look();; now = witnesses.settle(watched)) {
+		for (QuickStatus now = witnesses.look();; now = witnesses.settle(watched)) {
 			wayBack.note(now);
 			List<FailedArrival> failed = FailedArrival.between(before, now);
 			boolean isDisturbed = !failed.isEmpty() || !now.lostSince(before).isEmpty();
@@ -98,7 +99,7 @@ record Takeover(Forecast forecast, List<Action> parts, Departures departures, Se
 		}
 	}
 
-	private boolean mayRecover(Site site, Sighting now, List<FailedArrival> failed, WayBack wayBack)
+	private boolean mayRecover(Site site, QuickStatus now, List<FailedArrival> failed, MoveRevert wayBack)
 			throws IOException {
 		if (!failed.isEmpty() && now.monitor().online().size() < 3) {
 			// The simulator would only prolong the outage.

@@ -27,15 +27,15 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.constraints.CibResource;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /**
  * A drill's move. Its constraint stays until clients have tried the service, so this also works for one that would not
@@ -46,8 +46,8 @@ import org.clusterwright.status.readers.Replica;
  * @param returning    what is predicted to move once the constraint is gone
  * @param switchesBack whether a database's former primary is then promoted again
  */
-public record TrialMove(Forecast forecast, ClientService service, String uname, CibElement constraint,
-		Departures moving, Departures returning, boolean switchesBack) implements Action {
+public record TrialMove(PredictedCluster forecast, ClientService service, String uname, CibElement constraint,
+		MovingServices moving, MovingServices returning, boolean switchesBack) implements Action {
 	/** With this beginning, it counts as a move: status shows it, apply keeps it and clear removes it. */
 	private static final String PREFIX = "cli-prefer-drill-";
 	/** The constraint's end in a simulation. */
@@ -59,7 +59,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 	}
 
 	/** For each database that a person has to repair after a switchover, a sentence that says so. */
-	public static Map<String, String> primariesNeedingPeople(Forecast forecast) {
+	public static Map<String, String> primariesNeedingPeople(PredictedCluster forecast) {
 		ClusterMonitor monitor = forecast.monitor().orElseThrow();
 		Map<String, String> found = new LinkedHashMap<>();
 		forecast.cib().configuration().all("primitive").forEach(primitive -> monitor.promoted(primitive.id()).stream()
@@ -74,7 +74,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 	 * @param pinned the primitives that must keep their primaries
 	 * @return the states that the cluster passes through; none if there is no step
 	 */
-	public static List<ClusterMonitor> add(Forecast forecast, String title, ClientService service, String uname,
+	public static List<ClusterMonitor> add(PredictedCluster forecast, String title, ClientService service, String uname,
 			Set<String> pinned) throws IOException {
 		Draft draft = forecast.draft();
 		ClusterMonitor before = forecast.monitor().orElseThrow();
@@ -105,7 +105,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 
 	private static boolean switchesBack(Simulation simulation, Simulation.Outcome held, CibElement constraint)
 			throws IOException {
-		List<String> databases = Replica.ids(held.monitor().report());
+		List<String> databases = DatabaseReplica.ids(held.monitor().report());
 		if (databases.isEmpty()) {
 			return false;
 		}
@@ -114,16 +114,17 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 	}
 
 	/** For services that are predicted to be on these nodes by then. The scores of agents can make it otherwise. */
-	public static void addInCase(Forecast forecast, StepBuilder step, Map<ClientService, String> unames) {
+	public static void addInCase(PredictedCluster forecast, StepBuilder step, Map<ClientService, String> unames) {
 		Draft draft = forecast.draft();
 		conditions(draft).forEach(step::requires);
 		unames.forEach((service, uname) -> step.add(new TrialMove(forecast, service, uname,
-				expiring(draft, service.tops().getFirst(), uname), Departures.NONE.orAnyInDrill(), Departures.NONE,
+				expiring(draft, service.tops().getFirst(), uname), MovingServices.NONE.orAnyInDrill(),
+				MovingServices.NONE,
 				false)));
 	}
 
 	/** Adds a step that deletes the constraints of an interrupted drill, if there are any. Returns whether so. */
-	public static boolean addCleanup(Forecast forecast) throws IOException {
+	public static boolean addCleanup(PredictedCluster forecast) throws IOException {
 		Set<String> ids = forecast.cib().configuration().all("rsc_location").map(CibElement::id)
 				.filter(id -> id.startsWith(PREFIX)).collect(Collectors.toSet());
 		if (ids.isEmpty()) {
@@ -187,7 +188,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 	@Override
 	public void perform(Site site) throws IOException {
 		String node = nodes().getFirst();
-		ClusterMonitor before = Sighting.on(site, node).monitor();
+		ClusterMonitor before = QuickStatus.on(site, node).monitor();
 		if (service.host(before).equals(Optional.of(uname))) {
 			return;
 		}
@@ -197,7 +198,7 @@ public record TrialMove(Forecast forecast, ClientService service, String uname, 
 					new Check(List.of(Guards.servicesHaveArrived(before, Set.of())))), moving, Set.of(),
 					new Takeover.Undo(List.of(delete()), List.of(), "The drill's constraint has been deleted."))
 					.perform(site);
-			isThere = service.host(Sighting.on(site, node).monitor()).equals(Optional.of(uname));
+			isThere = service.host(QuickStatus.on(site, node).monitor()).equals(Optional.of(uname));
 			if (switchesBack) {
 				site.require(List.of(new CopiesAreCurrent(forecast.draft())));
 			}

@@ -13,13 +13,13 @@ import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.guard.QuorumRemains;
 import org.clusterwright.apply.guard.SbdTrustsQuorum;
 import org.clusterwright.apply.guard.VersionCanJoin;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -30,7 +30,7 @@ import org.clusterwright.model.placement.FenceUsers;
 import org.clusterwright.model.sbd.SbdState;
 
 /** Empties a node, and has the cluster fence it, as a drill's test. Like {@link Crash}, it refuses what is in doubt. */
-public record TrialRestart(Forecast forecast, String name) {
+public record TrialRestart(PredictedCluster forecast, String name) {
 	/** What a survey has to ask for the guards. */
 	public static final String QUESTIONS = Survey.onRealNodes(LoginsRemain.QUESTION) + BootFencesNobody.QUESTION;
 
@@ -99,7 +99,7 @@ public record TrialRestart(Forecast forecast, String name) {
 	 * fenced again. sbd would stop with corosync, though, and is needed for the fencing.
 	 */
 	private boolean leavesFirst() {
-		NodeState node = forecast.draft().node(name);
+		SurveyedNode node = forecast.draft().node(name);
 		return BootFencesNobody.startsPacemaker(node) && !node.answer("sbd").isUnknown()
 				&& node.sbd().filter(SbdState::isRunning).isEmpty();
 	}

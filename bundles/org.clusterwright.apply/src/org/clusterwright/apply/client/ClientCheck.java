@@ -43,7 +43,7 @@ public final class ClientCheck {
 	private final ClientLog log;
 	/** Those that can be logged in to. */
 	private final List<String> nodes;
-	private final List<Departure> departures = new ArrayList<>();
+	private final List<WatchedService> departures = new ArrayList<>();
 	/** The files of the running watches, by their nodes. */
 	private final Map<String, String> watches = new ConcurrentHashMap<>();
 	/** Commands that leave the evidence for status, by their nodes. */
@@ -83,10 +83,10 @@ public final class ClientCheck {
 	}
 
 	/** Learns how all of these answer where they are, and leaves nothing on the nodes. */
-	public Baseline learnAll(Map<ClientService, String> places, Function<ClientService, List<OwnCheck>> ownChecks)
+	public ClientBaseline learnAll(Map<ClientService, String> places, Function<ClientService, List<OwnCheck>> ownChecks)
 			throws IOException {
 		learn(places, List.copyOf(places.keySet()), ownChecks, false);
-		return new Baseline(List.copyOf(departures));
+		return new ClientBaseline(List.copyOf(departures));
 	}
 
 	/**
@@ -102,7 +102,7 @@ public final class ClientCheck {
 		mustListen = true;
 		learn(places, services, ownChecks, false);
 		Map<ClientService, String> sentences = new LinkedHashMap<>();
-		for (Departure one : departures) {
+		for (WatchedService one : departures) {
 			String subject = one.service.name() + " does not serve its clients on " + one.from + ": ";
 			if (one.ownChecks.isEmpty() ? one.wasFlawed()
 					: one.ownChecks.containsValue(false) || one.hasStandingFlaw) {
@@ -123,7 +123,7 @@ public final class ClientCheck {
 	private void learn(Map<ClientService, String> places, List<ClientService> services,
 			Function<ClientService, List<OwnCheck>> ownChecks, boolean areMoving) throws IOException {
 		for (ClientService service : services) {
-			Departure departure = new Departure(service, places.get(service));
+			WatchedService departure = new WatchedService(service, places.get(service));
 			departure.isMoving = areMoving;
 			departure.mustListen = mustListen;
 			ownChecks.apply(service).forEach(check -> departure.ownChecks.put(check, true));
@@ -133,7 +133,7 @@ public final class ClientCheck {
 			departures.add(departure);
 		}
 		new GuestAnswers(probe, nodes, endpoints).learn(departures);
-		Map<String, List<Departure>> byNode = departures.stream().filter(one -> nodes.contains(one.from))
+		Map<String, List<WatchedService>> byNode = departures.stream().filter(one -> nodes.contains(one.from))
 				.collect(Collectors.groupingBy(one -> one.from));
 		Shells.inParallel(byNode.keySet(), node -> {
 			String watch = new FirstAnswers(shells, probe, node, other(node), log).learn(byNode.get(node),
@@ -144,7 +144,7 @@ public final class ClientCheck {
 
 	/** A sentence for each service that was faulty when it was learned. */
 	public List<String> earlierFaults() {
-		return departures.stream().filter(Departure::wasFlawed).map(one -> one.service.name()
+		return departures.stream().filter(WatchedService::wasFlawed).map(one -> one.service.name()
 				+ " is faulty already on " + one.from + ": " + String.join("; ", one.earlierFaults()) + ".").toList();
 	}
 
@@ -153,13 +153,13 @@ public final class ClientCheck {
 	 *
 	 * @param node where it was last seen
 	 */
-	public void recall(Baseline baseline, ClientService service, String node) {
+	public void recall(ClientBaseline baseline, ClientService service, String node) {
 		baseline.of(service).ifPresent(first -> departures.add(first.again(service, node, nodes)));
 	}
 
 	/** For ports that a change takes away on purpose. */
 	public void forget(BiPredicate<ClientService, Integer> isRetired) {
-		for (Departure one : departures) {
+		for (WatchedService one : departures) {
 			if (one.ports.removeIf(port -> isRetired.test(one.service, port.port())) && one.ports.isEmpty()) {
 				one.gap = "the design has given it other ports";
 				one.hasOtherPorts = true;
@@ -174,7 +174,7 @@ public final class ClientCheck {
 	 */
 	public List<String> silentOnNewPorts(Map<String, List<Integer>> designed) throws IOException {
 		List<String> sentences = new ArrayList<>();
-		for (Departure one : departures.stream().filter(any -> any.hasOtherPorts).toList()) {
+		for (WatchedService one : departures.stream().filter(any -> any.hasOtherPorts).toList()) {
 			List<ClientPort> ports = one.service.addresses().stream().flatMap(address -> designed
 					.getOrDefault(address, List.of()).stream().map(port -> ClientPort.stated(address, port))).toList();
 			if (!ports.isEmpty() && nodes.contains(one.from) && probe.tryPorts(one.from, ports, List.of(), "")
@@ -202,13 +202,13 @@ public final class ClientCheck {
 
 	/** Whether there is any service of which a client can tell something. */
 	public boolean hasLearned() {
-		return departures.stream().anyMatch(Departure::isCheckable);
+		return departures.stream().anyMatch(WatchedService::isCheckable);
 	}
 
 	/** A sentence for each service that has not failed, and yet may not serve its clients. */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
-		for (Departure one : departures) {
+		for (WatchedService one : departures) {
 			if (one.result.filter(result -> !result.hasFailed()).isEmpty()) {
 				continue;
 			} else if (!one.flaws().isEmpty()) {
@@ -232,7 +232,7 @@ public final class ClientCheck {
 		return open().stream().map(one -> one.service).toList();
 	}
 
-	private List<Departure> open() {
+	private List<WatchedService> open() {
 		return departures.stream().filter(one -> one.result.isEmpty()).toList();
 	}
 
@@ -241,7 +241,7 @@ public final class ClientCheck {
 		return departure(service).isCheckable();
 	}
 
-	private Departure departure(ClientService service) {
+	private WatchedService departure(ClientService service) {
 		return departures.stream().filter(one -> one.service == service).findFirst().orElseThrow();
 	}
 
@@ -253,7 +253,7 @@ public final class ClientCheck {
 	/** Begins anew for the services that have not answered, or have moved again. */
 	public void expectReturn(Function<ClientService, Optional<String>> place) {
 		isGoingBack = true;
-		for (Departure one : departures) {
+		for (WatchedService one : departures) {
 			if (one.result.filter(result -> !result.hasFailed()
 					&& place.apply(one.service).equals(Optional.of(result.node()))).isEmpty()) {
 				one.result = Optional.empty();
@@ -275,12 +275,12 @@ public final class ClientCheck {
 	 * @param isStillThere whether Pacemaker has left a service alone since, so that it has not stopped a unit itself
 	 * @return those that have come to an end
 	 */
-	public List<Arrival> attempt(Map<ClientService, String> places, Duration waited,
+	public List<CheckedService> attempt(Map<ClientService, String> places, Duration waited,
 			Shells.Work<ClientService, Boolean> isStillThere) throws IOException {
-		List<Departure> running = open().stream().filter(one -> places.containsKey(one.service)).toList();
+		List<WatchedService> running = open().stream().filter(one -> places.containsKey(one.service)).toList();
 		running.forEach(one -> one.beginAt(places.get(one.service)));
 		Map<String, ClientProbe.Attempt> attempts = tryPorts(running);
-		for (Departure one : running) {
+		for (WatchedService one : running) {
 			// A fault stands until a later answer replaces it, also if no node can try the port any more.
 			attempts.values().forEach(attempt -> one.ports.stream()
 					.filter(port -> attempt.answers().containsKey(port.key()))
@@ -291,8 +291,8 @@ public final class ClientCheck {
 			runOwnChecks(one);
 		}
 		leaveDoubtfulPortsToThoseThatAnswer(running);
-		List<Arrival> ended = new ArrayList<>();
-		for (Departure one : running) {
+		List<CheckedService> ended = new ArrayList<>();
+		for (WatchedService one : running) {
 			Optional<String> dead = attempts.getOrDefault(one.host, ClientProbe.Attempt.NONE).dead().stream()
 					.filter(one.watchedUnits()::containsKey).findFirst();
 			if (dead.isPresent()) {
@@ -316,17 +316,17 @@ public final class ClientCheck {
 	}
 
 	/** The node that plays the client. The old one is best, since it knows which ports have left it. */
-	private String client(Departure one) {
+	private String client(WatchedService one) {
 		return Stream.concat(Stream.of(one.from).filter(nodes::contains), nodes.stream())
 				.filter(node -> !node.equals(one.host) && !mute.contains(node)).findFirst().orElse(one.host);
 	}
 
 	/** One script for each node, since a node may allow only a few sessions. */
-	private Map<String, ClientProbe.Attempt> tryPorts(List<Departure> running) throws IOException {
+	private Map<String, ClientProbe.Attempt> tryPorts(List<WatchedService> running) throws IOException {
 		Map<String, List<ClientPort>> ports = new LinkedHashMap<>();
 		Map<String, Set<String>> units = new HashMap<>();
 		nodes.forEach(node -> ports.put(node, new ArrayList<>()));
-		for (Departure one : running) {
+		for (WatchedService one : running) {
 			units.computeIfAbsent(one.host, _ -> new LinkedHashSet<>()).addAll(one.watchedUnits().keySet());
 			if (client(one).equals(one.host)) {
 				one.askFromInside();
@@ -347,7 +347,7 @@ public final class ClientCheck {
 		});
 	}
 
-	private void runOwnChecks(Departure one) throws IOException {
+	private void runOwnChecks(WatchedService one) throws IOException {
 		for (OwnCheck check : one.ownChecks.keySet()) {
 			if (one.ownFaults.getOrDefault(check, Optional.of("")).isPresent()) {
 				one.ownFaults.put(check, ownFault(one, check));
@@ -356,7 +356,7 @@ public final class ClientCheck {
 		}
 	}
 
-	private Optional<String> ownFault(Departure one, OwnCheck check) throws IOException {
+	private Optional<String> ownFault(WatchedService one, OwnCheck check) throws IOException {
 		String node = one.peerChecks.contains(check) ? other(one.from).orElseThrow() : client(one);
 		try {
 			return check.fault(shells, node);
@@ -369,7 +369,7 @@ public final class ClientCheck {
 	}
 
 	/** Several services may have left a node together with a port of which nothing shows whose it is. */
-	private void leaveDoubtfulPortsToThoseThatAnswer(List<Departure> running) {
+	private void leaveDoubtfulPortsToThoseThatAnswer(List<WatchedService> running) {
 		Set<Integer> served = departures.stream().filter(one -> !one.service.isGuest())
 				.flatMap(one -> one.ports.stream().filter(one::hasAnswered))
 				.map(ClientPort::port).collect(Collectors.toSet());
@@ -378,21 +378,21 @@ public final class ClientCheck {
 	}
 
 	/** A new firewall or network may shut the other nodes out on purpose. */
-	private void askFromInside(Departure one) throws InterruptedIOException {
+	private void askFromInside(WatchedService one) throws InterruptedIOException {
 		Map<String, ClientProbe.Answer> inside = answersInside(one, log.mayShutNodesOut);
 		one.answers.putAll(inside);
 		one.ports.stream().filter(port -> inside.containsKey(port.key())).forEach(one.shutPorts::add);
 		one.ports.replaceAll(port -> inside.containsKey(port.key()) ? port.fromInside() : port);
 	}
 
-	private String firewallHint(Departure one) throws InterruptedIOException {
+	private String firewallHint(WatchedService one) throws InterruptedIOException {
 		one.hiddenPorts.addAll(answersInside(one, _ -> true).keySet());
 		return one.hiddenPorts.isEmpty() ? ""
 				: ". It does answer on " + one.host + " itself, so check the firewall and routes there";
 	}
 
 	/** The answers of those ports to which only the service's own node can connect. */
-	private Map<String, ClientProbe.Answer> answersInside(Departure one, IntPredicate isWanted)
+	private Map<String, ClientProbe.Answer> answersInside(WatchedService one, IntPredicate isWanted)
 			throws InterruptedIOException {
 		Predicate<ClientPort> isClosed = port -> isWanted.test(port.port()) && !port.isLocal()
 				&& one.answers.containsKey(port.key()) && !one.answers.get(port.key()).connects();
@@ -410,7 +410,7 @@ public final class ClientCheck {
 		}
 	}
 
-	private Arrival answered(Departure one) {
+	private CheckedService answered(WatchedService one) {
 		if (!one.hasEvidence()) {
 			return end(one, Verdict.NOT_CHECKED, one.gap, Optional.empty());
 		} else if (!one.flaws().isEmpty()) {
@@ -422,7 +422,7 @@ public final class ClientCheck {
 	}
 
 	/** @param id of the primitive that has died on the node where the service was last tried */
-	public Arrival died(ClientService service, String id, String detail) {
+	public CheckedService died(ClientService service, String id, String detail) {
 		return end(departure(service), Verdict.DIED, detail, Optional.of(id));
 	}
 
@@ -436,7 +436,7 @@ public final class ClientCheck {
 		return departure(service).host;
 	}
 
-	private Arrival end(Departure one, Verdict verdict, String detail, Optional<String> dead) {
+	private CheckedService end(WatchedService one, Verdict verdict, String detail, Optional<String> dead) {
 		boolean isUpperBound = isGoingBack || one.secondsSinceReturn() < 0;
 		double outage = verdict != Verdict.ANSWERS || one.secondsSinceLoss() < 0 ? -1
 				: Math.max(0, one.secondsSinceLoss() - (isUpperBound ? 0 : one.secondsSinceReturn()));
@@ -455,12 +455,12 @@ public final class ClientCheck {
 		if (verdict == Verdict.ANSWERS) {
 			log.knownPorts.put(one.service.name(), one.ownPorts().stream().map(ClientPort::port).toList());
 		}
-		return new Arrival(one.service, result, dead, one.failsOwnCheck(), one.isWorse());
+		return new CheckedService(one.service, result, dead, one.failsOwnCheck(), one.isWorse());
 	}
 
 	/** For a wait that cannot go on. A service that does worse so far counts as failed until it is seen to answer. */
 	public void giveUp() {
-		for (Departure one : open()) {
+		for (WatchedService one : open()) {
 			if (one.isWorse()) {
 				note(one.host,
 						one.checkRecords() + ServedRecord.command(one.service.id(), Outcome.FAILS, one.badMarks()));

@@ -24,8 +24,8 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 	 * @param residents all services on the node
 	 * @return the file of the watch that it has started; empty if there is none
 	 */
-	String learn(List<Departure> departures, List<ClientService> residents) throws IOException {
-		List<Departure> addressed = departures.stream().filter(one -> !one.service.addresses().isEmpty()).toList();
+	String learn(List<WatchedService> departures, List<ClientService> residents) throws IOException {
+		List<WatchedService> addressed = departures.stream().filter(one -> !one.service.addresses().isEmpty()).toList();
 		String watch = "";
 		try {
 			if (!addressed.isEmpty()) {
@@ -40,7 +40,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 			// A move may be somebody's way out of a sick node, and is not held up.
 			addressed.stream().filter(one -> one.ports.isEmpty()).forEach(one -> one.gap = e.getMessage());
 		}
-		for (Departure departure : departures) {
+		for (WatchedService departure : departures) {
 			for (OwnCheck check : List.copyOf(departure.ownChecks.keySet())) {
 				boolean succeeds = check.fault(shells, peer.orElse(node)).isEmpty();
 				departure.ownChecks.put(check, succeeds);
@@ -52,7 +52,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		return watch;
 	}
 
-	private Map<String, List<ClientPort>> findPorts(List<Departure> addressed, List<ClientService> residents)
+	private Map<String, List<ClientPort>> findPorts(List<WatchedService> addressed, List<ClientService> residents)
 			throws IOException {
 		boolean asksPeer = peer.isPresent() && addressed.stream().anyMatch(one -> one.service.isOnlyAddresses());
 		List<Integer> elsewhere = asksPeer ? probe.listeningPorts(peer.get()) : List.of();
@@ -63,7 +63,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 		return found;
 	}
 
-	private void learnPorts(List<Departure> departures, Map<String, List<ClientPort>> found) throws IOException {
+	private void learnPorts(List<WatchedService> departures, Map<String, List<ClientPort>> found) throws IOException {
 		List<ClientPort> all = new ArrayList<>();
 		departures.forEach(one -> all.addAll(found.getOrDefault(one.service.name(), List.of())));
 		Map<String, Map<String, ClientProbe.Answer>> byClient = Shells.inParallel(
@@ -77,7 +77,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 				remote.get(key).answer().getAsJsonObject("certificate").addProperty("isTrusted", false);
 			}
 		});
-		for (Departure departure : departures) {
+		for (WatchedService departure : departures) {
 			List<ClientPort> ports = found.getOrDefault(departure.service.name(), List.of());
 			for (ClientPort port : ports) {
 				// A port that has failed is not excused by taking no connection, nor by answering only its own node.
@@ -101,7 +101,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 	}
 
 	/** A packet filter may pass connections on to a server that is not seen to listen, as for a container. */
-	private void learnSilence(List<Departure> silent) throws IOException {
+	private void learnSilence(List<WatchedService> silent) throws IOException {
 		Map<String, List<ClientPort>> expected = new HashMap<>();
 		silent.forEach(one -> expected.put(one.service.name(), log.expectedPorts(one.service)));
 		if (expected.values().stream().allMatch(List::isEmpty)) {
@@ -112,7 +112,7 @@ record FirstAnswers(Shells shells, ClientProbe probe, String node, Optional<Stri
 				silent.stream().flatMap(one -> one.service.addresses().stream()).toList());
 		expected.replaceAll((_, ports) -> ports.stream().filter(port -> held.contains(port.address())).toList());
 		learnPorts(silent, expected);
-		for (Departure one : silent) {
+		for (WatchedService one : silent) {
 			List<ClientPort> ports = expected.get(one.service.name());
 			if (!one.hasPorts() && !ports.isEmpty()) {
 				one.silence = Optional.of("nothing takes connections at "

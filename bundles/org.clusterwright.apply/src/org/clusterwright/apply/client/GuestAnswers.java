@@ -19,9 +19,9 @@ import org.clusterwright.model.text.WordList;
  * of them may play the client later. So a port counts only if all of them can connect to it.
  */
 record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientService, Optional<GuestEndpoint>> endpoints) {
-	void learn(List<Departure> departures) throws IOException {
-		Map<Departure, List<ClientPort>> stated = new LinkedHashMap<>();
-		for (Departure one : departures) {
+	void learn(List<WatchedService> departures) throws IOException {
+		Map<WatchedService, List<ClientPort>> stated = new LinkedHashMap<>();
+		for (WatchedService one : departures) {
 			endpoints.apply(one.service).ifPresent(guest -> stated.put(one, guest.ports().stream()
 					.map(port -> ClientPort.stated(guest.address(), port)).toList()));
 		}
@@ -43,7 +43,7 @@ record GuestAnswers(ClientProbe probe, List<String> nodes, Function<ClientServic
 		}
 	}
 
-	private void learn(Departure guest, ClientPort port, Map<String, Map<String, ClientProbe.Answer>> byNode) {
+	private void learn(WatchedService guest, ClientPort port, Map<String, Map<String, ClientProbe.Answer>> byNode) {
 		List<String> cutOff = new ArrayList<>();
 		List<ClientProbe.Answer> answers = new ArrayList<>();
 		for (String node : nodes) {

@@ -27,8 +27,8 @@ import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.apply.run.Outcome;
-import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -111,7 +111,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 	}
 
 	/** @throws Refusal if it does not start. Once it has, a failure is in the outcome. */
-	public Outcome apply(PlanReport report, Set<Consent> consents, Progress progress) throws IOException {
+	public ApplyOutcome apply(PlanReport report, Set<Consent> consents, ApplyProgress progress) throws IOException {
 		if (report.place() != place) {
 			throw new Refusal(RefusalCode.WRONG_MACHINE,
 					"this plan was made for " + report.place() + ", and is never applied to " + place);

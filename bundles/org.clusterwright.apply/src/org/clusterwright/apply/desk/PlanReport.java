@@ -16,8 +16,8 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Lock;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.effective.Secrets;
@@ -83,7 +83,7 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 	public List<String> parts() {
 		ClusterState state = proposal.state();
 		return Stream.of(without().stream(), state.unreachable().keySet().stream(),
-				state.nodes().stream().map(NodeState::name),
+				state.nodes().stream().map(SurveyedNode::name),
 				state.cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
 						.filter(CibElement::isFenceDevice).map(CibElement::id))
 				.flatMap(Function.identity()).distinct().toList();

@@ -47,11 +47,11 @@ final class Adopter {
 
 	private final ClusterLanguage language;
 	private final Draft.Inputs inputs;
-	private final Comparison first;
+	private final DriftComparison first;
 	private final Map<String, String> reasons = new LinkedHashMap<>();
 	private final boolean isRecord;
 	private final boolean restores;
-	private Comparison current;
+	private DriftComparison current;
 
 	/** @param isRecord whether the result only records the cluster, with whatever errors and holds that has */
 	Adopter(ClusterLanguage language, Draft.Inputs inputs, boolean isRecord) throws Refusal {
@@ -61,7 +61,7 @@ final class Adopter {
 		// In a record, a value that the plan leaves alone would look like an edit of the design ever after.
 		restores = !isRecord || !inputs.design().software().hasCib() || !inputs.state().unreachable().isEmpty()
 				|| new LiveCib(new Draft(inputs)).restores();
-		first = new Comparison(inputs, restores);
+		first = new DriftComparison(inputs, restores);
 		current = first;
 	}
 
@@ -86,7 +86,7 @@ final class Adopter {
 	Adoption adopt(Collection<Item> chosen) throws IOException {
 		List<String> ids = chosen.stream().filter(this::isAdoptable).map(this::source).distinct().toList();
 		// One item may need another first: a constraint needs its resource, and a resource goes after its constraints.
-		Comparison before;
+		DriftComparison before;
 		do {
 			before = current;
 			for (String id : ids) {
@@ -132,7 +132,7 @@ final class Adopter {
 			return Optional.of("The nodes disagree. "
 					+ (item.advice().isEmpty() ? "Adopt the file of one of them, or apply." : item.advice()));
 		}
-		if (inputs.state().lock().isPresent() || first.findings().item(Findings.APPLY).isPresent()) {
+		if (inputs.state().lock().isPresent() || first.findings().item(DriftFindings.APPLY).isPresent()) {
 			return Optional.of("An apply has not finished, and the difference may come from it.");
 		}
 		Optional<Item> now = first.findings().item(item.id());
@@ -177,7 +177,7 @@ final class Adopter {
 		// The text that the node should have is the base, so a practice cluster's own lines are no edit.
 		NativeEdit edit = editable().exactly().propose(file.node(), new NativePath(file.path()),
 				asGenerated(file, file.after().orElseThrow()), asGenerated(file, file.before().orElseThrow()));
-		accept(id, edit, NodeDifferences.isClusterWide(design(), file.path()) ? file.path() : "");
+		accept(id, edit, NodeDrift.isClusterWide(design(), file.path()) ? file.path() : "");
 	}
 
 	private void takeSbd(String id, String node, String sharedPath) throws IOException {
@@ -264,9 +264,10 @@ final class Adopter {
 		if (edited.isEmpty() || !isRecord && !ClusterEditor.newMistakes(design().parsed(), parsed).isEmpty()) {
 			return Optional.of("It would cause an error in the design.");
 		}
-		Comparison next;
+		DriftComparison next;
 		try {
-			next = new Comparison(new Draft.Inputs(edited.get().on(inputs.state()), inputs.previous(), inputs.state(),
+			next = new DriftComparison(new Draft.Inputs(edited.get().on(inputs.state()), inputs.previous(),
+					inputs.state(),
 					SecretSource.NONE, false, false), restores);
 		} catch (Refusal refusal) {
 			return Optional.of("The design would no longer fit the nodes: " + refusal.getMessage());

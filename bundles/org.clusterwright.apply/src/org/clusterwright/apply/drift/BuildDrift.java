@@ -10,7 +10,7 @@ import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.plan.BuildObstacles;
 import org.clusterwright.apply.plan.BuildState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
@@ -19,7 +19,7 @@ import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.text.WordList;
 
 /** Finds the build steps that are not done, and the kernel modules that a node could not load. */
-record BuildDrift(Draft draft, List<NodeState> nodes, Findings findings) {
+record BuildDrift(Draft draft, List<SurveyedNode> nodes, DriftFindings findings) {
 	void find() {
 		if (!draft.design().manages(ManagedPart.SYSTEM)) {
 			return;
@@ -29,7 +29,7 @@ record BuildDrift(Draft draft, List<NodeState> nodes, Findings findings) {
 				.ifPresent(reason -> findings.unchecked("Not everything was compared: " + reason + ".")));
 		BuildSteps.of(draft.cluster()).all().stream().filter(step -> !state.undone(step).isEmpty())
 				.forEach(step -> add(step, state.undone(step)));
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			state.modules(node.name()).forEach((module, found) -> BuildObstacles.whyNot(draft.cluster(), module, found)
 					.ifPresent(why -> findings.add(new Item(Kind.RUNNING, "module:" + module + ":" + node.name(),
 							node.name() + " cannot load the module " + module, "", false, Cause.UNKNOWN,

@@ -40,7 +40,7 @@ final class CibDrift {
 		return ownersById;
 	}
 
-	void find(Findings findings) {
+	void find(DriftFindings findings) {
 		findings.hide(cib.secrets().values(cib.live()));
 		findings.hide(cib.secrets().values(cib.design()));
 		List<CibDifference> differences = cib.differences();

@@ -8,25 +8,25 @@ import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.nodes.Scripts;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.text.WordList;
 
 /** Compares the version that cman runs, and the init scripts that start at boot, with the design. */
-record CmanDrift(Draft draft, List<NodeState> nodes, Findings findings) {
+record CmanDrift(Draft draft, List<SurveyedNode> nodes, DriftFindings findings) {
 	static final String NAME = "cman";
 	private static final String BOOT = "chkconfig";
 	private static final Pattern VERSION = Pattern.compile("(?m)^Config Version: (\\d{1,18})");
 
-	static Optional<Long> version(NodeState node) {
+	static Optional<Long> version(SurveyedNode node) {
 		return VERSION.matcher(node.answer(NAME).ifKnown().orElse("")).results()
 				.map(m -> Long.valueOf(m.group(1))).findFirst();
 	}
 
 	void compareVersion() {
 		long wanted = draft.cluster().version().value();
-		NodeDifferences.group(nodes, CmanDrift::version).forEach((version, names) -> {
+		NodeDrift.group(nodes, CmanDrift::version).forEach((version, names) -> {
 			if (version.isEmpty()) {
 				findings.unchecked("cman does not answer on " + WordList.of(names) + ", so its version is unknown.");
 			} else if (version.get() != wanted) {

@@ -103,7 +103,7 @@ public record Drift(List<Item> items, List<String> unchecked) {
 
 	/** @param shells for what a survey does not tell: the running firewall, and what the holds do */
 	public static Drift of(Draft.Inputs survey, Optional<Shells> shells) throws IOException {
-		Comparison comparison = new Comparison(survey);
+		DriftComparison comparison = new DriftComparison(survey);
 		if (shells.isPresent()) {
 			new SystemDrift(comparison).find(shells.get());
 		} else {
@@ -112,7 +112,8 @@ public record Drift(List<Item> items, List<String> unchecked) {
 		if (comparison.cib().isPresent()) {
 			LiveCib cib = comparison.cib().get().cib();
 			new HoldCheck(comparison.draft().state(), cib, comparison.findings()).find(shells.flatMap(
-					open -> survey.state().speaker().map(node -> new Failover(comparison.draft(), cib, open, node))));
+					open -> survey.state().speaker()
+					.map(node -> new FailoverSimulation(comparison.draft(), cib, open, node))));
 		}
 		return comparison.findings().drift();
 	}

@@ -14,7 +14,7 @@ import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -25,12 +25,12 @@ import org.clusterwright.model.text.WordList;
 /** Finds the files on the nodes that are not the design's. Nodes with the same difference share an item. */
 final class FileDrift {
 	private final Draft draft;
-	private final List<NodeState> nodes;
-	private final Findings findings;
+	private final List<SurveyedNode> nodes;
+	private final DriftFindings findings;
 	private final Optional<JournalEntry> last;
 	private final Map<String, List<FileChange>> changesById = new LinkedHashMap<>();
 
-	FileDrift(Draft draft, List<NodeState> nodes, Findings findings) throws Refusal {
+	FileDrift(Draft draft, List<SurveyedNode> nodes, DriftFindings findings) throws Refusal {
 		this.draft = draft;
 		this.nodes = nodes;
 		this.findings = findings;
@@ -38,7 +38,7 @@ final class FileDrift {
 	}
 
 	void find() {
-		Set<String> names = nodes.stream().map(NodeState::name).collect(Collectors.toSet());
+		Set<String> names = nodes.stream().map(SurveyedNode::name).collect(Collectors.toSet());
 		Map<String, Map<String, List<FileChange>>> byPath = new TreeMap<>();
 		// Pacemaker never reads the nodes' copy of the CIB; the live one is compared instead.
 		for (FileChange file : draft.files(f -> names.contains(f.node()) && f.kind() != FileKind.CIB)) {
@@ -87,7 +87,7 @@ final class FileDrift {
 	}
 
 	private Cause cause(FileChange file) {
-		NodeState node = draft.node(file.node());
+		SurveyedNode node = draft.node(file.node());
 		if (file.isRemoved()) {
 			return Cause.DESIGN;
 		}

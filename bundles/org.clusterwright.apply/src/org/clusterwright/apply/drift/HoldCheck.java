@@ -29,11 +29,11 @@ final class HoldCheck {
 	private final ClusterState state;
 	private final LiveCib live;
 	private final List<Hold> holds;
-	private final Findings findings;
+	private final DriftFindings findings;
 	/** For each hold that is a problem, what it does. */
 	private final Map<Hold, Set<String>> effects = new HashMap<>();
 
-	HoldCheck(ClusterState state, LiveCib live, Findings findings) {
+	HoldCheck(ClusterState state, LiveCib live, DriftFindings findings) {
 		this.state = state;
 		this.live = live;
 		this.findings = findings;
@@ -41,7 +41,7 @@ final class HoldCheck {
 	}
 
 	/** @param failover empty if no node can simulate */
-	void find(Optional<Failover> failover) throws IOException {
+	void find(Optional<FailoverSimulation> failover) throws IOException {
 		if (holds.isEmpty()) {
 			return;
 		}
@@ -74,7 +74,7 @@ final class HoldCheck {
 		return hold.kind().name().toLowerCase(Locale.ROOT) + ":" + hold.id();
 	}
 
-	private void judge(Failover failover) throws IOException {
+	private void judge(FailoverSimulation failover) throws IOException {
 		Set<String> stopped = judge(failover, Optional.empty(), disabledOnPurpose());
 		for (String node : failover.hosts()) {
 			judge(failover, Optional.of(node), stopped);
@@ -94,7 +94,8 @@ final class HoldCheck {
 	 *
 	 * @return the primitives that do not run with the holds, and those that were to be ignored
 	 */
-	private Set<String> judge(Failover failover, Optional<String> failed, Set<String> ignored) throws IOException {
+	private Set<String> judge(FailoverSimulation failover, Optional<String> failed, Set<String> ignored)
+			throws IOException {
 		Set<String> down = failover.down(List.of(), failed);
 		down.addAll(ignored);
 		Set<String> lost = new HashSet<>(down);

@@ -16,10 +16,10 @@ import org.clusterwright.apply.drift.Drift.Kind;
 import org.clusterwright.apply.plan.NeededPackages;
 import org.clusterwright.apply.plan.SbdComparison;
 import org.clusterwright.apply.plan.TimeZoneChange;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.PendingRestart;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.catalog.ManagedPart;
@@ -33,10 +33,10 @@ final class RunningDrift {
 	static final String COROSYNC = "corosync";
 
 	private final Draft draft;
-	private final List<NodeState> nodes;
-	private final Findings findings;
+	private final List<SurveyedNode> nodes;
+	private final DriftFindings findings;
 
-	RunningDrift(Draft draft, List<NodeState> nodes, Findings findings) {
+	RunningDrift(Draft draft, List<SurveyedNode> nodes, DriftFindings findings) {
 		this.draft = draft;
 		this.nodes = nodes;
 		this.findings = findings;
@@ -89,7 +89,7 @@ final class RunningDrift {
 		Optional<String> applied = draft.previous().flatMap(old -> TimeZoneChange.wanted(old.cluster()));
 		Map<String, List<String>> diffs = new LinkedHashMap<>();
 		Set<Cause> causes = new HashSet<>();
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			String found = TimeZoneChange.found(node);
 			if (!found.equals(wanted)) {
 				diffs.computeIfAbsent("-" + (found.isEmpty() ? "(unknown)" : found) + "\n+" + wanted + "\n",
@@ -107,12 +107,12 @@ final class RunningDrift {
 
 	private void compareDrbd() {
 		List<String> silent = nodes.stream().filter(node -> node.answer("storage").ifKnown().isEmpty())
-				.map(NodeState::name).toList();
+				.map(SurveyedNode::name).toList();
 		if (!silent.isEmpty() && !draft.cluster().replication().resources().isEmpty()) {
 			findings.unchecked("The running DRBD of " + WordList.of(silent) + " was not compared with its files.");
 		}
 		StorageSteps steps = new StorageSteps(draft);
-		nodes.stream().map(NodeState::name).filter(name -> !silent.contains(name))
+		nodes.stream().map(SurveyedNode::name).filter(name -> !silent.contains(name))
 				.forEach(name -> steps.whyUnknown(name).ifPresent(findings::unchecked));
 		List<String> storage = steps.runningDifferences();
 		if (!storage.isEmpty()) {
@@ -123,7 +123,7 @@ final class RunningDrift {
 	}
 
 	/** The shared key may be written into the file. */
-	static String shown(CorosyncSettings settings, String key) {
+	static String shown(CmapSettings settings, String key) {
 		return settings.get(key).isEmpty() ? "(not set)" : key.endsWith(".key") ? CibSecrets.HIDDEN : settings.get(key);
 	}
 
@@ -132,14 +132,14 @@ final class RunningDrift {
 		List<String> facts = new ArrayList<>();
 		Set<Cause> causes = new HashSet<>();
 		Map<String, List<String>> diffs = new LinkedHashMap<>();
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			if (node.cmap().isEmpty()) {
 				findings.unchecked("corosync does not answer on " + node.name() + ", so its settings are unknown.");
 				continue;
 			}
-			CorosyncSettings wanted = CorosyncSettings.of(draft.design(), node.name());
-			Optional<CorosyncSettings> applied = draft.previous().map(old -> CorosyncSettings.of(old, node.name()));
-			CorosyncSettings running = CorosyncSettings.running(node, wanted);
+			CmapSettings wanted = CmapSettings.of(draft.design(), node.name());
+			Optional<CmapSettings> applied = draft.previous().map(old -> CmapSettings.of(old, node.name()));
+			CmapSettings running = CmapSettings.running(node, wanted);
 			StringBuilder diff = new StringBuilder();
 			for (String key : running.keysThatDiffer(wanted)) {
 				diff.append("-" + key + ": " + shown(running, key) + "\n+" + key + ": " + shown(wanted, key) + "\n");
@@ -169,7 +169,7 @@ final class RunningDrift {
 				.filter(node -> node.packages().ifKnown().filter(installed -> !installed.containsKey(name)).isPresent())
 				.filter(node -> NeededPackages.lacking(draft.design(), node, draft.state().skips(Skip.SYSTEM))
 						.contains(name))
-				.map(NodeState::name).toList();
+				.map(SurveyedNode::name).toList();
 		if (!lacking.isEmpty()) {
 			boolean isNew = draft.previous()
 					.filter(old -> old.cluster().packages().stream().noneMatch(p -> p.name().equals(name))).isPresent();
@@ -179,20 +179,21 @@ final class RunningDrift {
 	}
 
 	/** A unit that is masked or missing does not start. One that only other units start cannot be switched. */
-	private static Optional<Boolean> unitStartsAtBoot(NodeState node, String unit) {
+	private static Optional<Boolean> unitStartsAtBoot(SurveyedNode node, String unit) {
 		return node.unitState(unit).filter(state -> state.matches("enabled|disabled|masked|")).map("enabled"::equals);
 	}
 
 	@FunctionalInterface
 	interface BootState {
 		/** Empty if it cannot be switched. */
-		Optional<Boolean> isOn(NodeState node, String service);
+		Optional<Boolean> isOn(SurveyedNode node, String service);
 	}
 
 	/** @param section where the nodes have answered */
-	static void compareBoot(Draft draft, List<NodeState> nodes, String section, BootState state, Findings findings) {
+	static void compareBoot(Draft draft, List<SurveyedNode> nodes, String section, BootState state,
+			DriftFindings findings) {
 		Map<List<String>, List<String>> wrong = new LinkedHashMap<>();
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			List<BootServices.Service> services = bootServices(draft, node.name());
 			if (!services.isEmpty() && node.answer(section).ifKnown().orElse("").isBlank()) {
 				findings.unchecked(node.name() + " does not say what it starts at boot.");

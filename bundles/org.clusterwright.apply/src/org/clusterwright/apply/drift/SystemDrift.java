@@ -21,7 +21,7 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NftRules;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.core.output.diff.TextLines;
@@ -35,10 +35,10 @@ final class SystemDrift {
 	private static final Pattern FIREWALLD = Pattern.compile("/etc/firewalld/(zones|policies)/([\\w-]+)\\.xml");
 
 	private final Draft draft;
-	private final List<NodeState> nodes;
-	private final Findings findings;
+	private final List<SurveyedNode> nodes;
+	private final DriftFindings findings;
 
-	SystemDrift(Comparison comparison) {
+	SystemDrift(DriftComparison comparison) {
 		draft = comparison.draft();
 		nodes = comparison.members();
 		findings = comparison.findings();
@@ -50,15 +50,15 @@ final class SystemDrift {
 		Map<String, String> scripts = new LinkedHashMap<>();
 		nodes.forEach(node -> scripts.put(node.name(), script(node)));
 		scripts.values().removeIf(String::isEmpty);
-		List<NodeState> answers = List.copyOf(Shells.inParallel(scripts.keySet(), node -> {
+		List<SurveyedNode> answers = List.copyOf(Shells.inParallel(scripts.keySet(), node -> {
 			try {
-				return new NodeState(node, sections.read(shells.query(node, sections.function()
+				return new SurveyedNode(node, sections.read(shells.query(node, sections.function()
 						+ Scripts.resource(SystemDrift.class, "system.sh") + scripts.get(node)).output()));
 			} catch (InterruptedIOException e) {
 				throw e;
 			} catch (IOException e) {
 				// What it has not answered is listed as unchecked.
-				return new NodeState(node, Map.of());
+				return new SurveyedNode(node, Map.of());
 			}
 		}).values());
 		compareFirewalls(answers);
@@ -75,7 +75,7 @@ final class SystemDrift {
 				.filter(path -> draft.node(node).file(path).isPresent()).toList();
 	}
 
-	private String script(NodeState node) {
+	private String script(SurveyedNode node) {
 		StringBuilder script = new StringBuilder();
 		for (String path : firewallFiles(node.name())) {
 			String function = path.contains("firewalld") ? "firewalld" : path.contains("nft") ? "nftables" : "iptables";
@@ -87,9 +87,9 @@ final class SystemDrift {
 		return script.toString();
 	}
 
-	private void compareFirewalls(List<NodeState> answers) {
+	private void compareFirewalls(List<SurveyedNode> answers) {
 		Map<String, List<String>> diffs = new LinkedHashMap<>();
-		for (NodeState node : answers) {
+		for (SurveyedNode node : answers) {
 			StringBuilder diff = new StringBuilder();
 			for (String path : firewallFiles(node.name())) {
 				String running = node.sections().get("running " + path);

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.effective.ReplicatedResource;
@@ -130,7 +130,7 @@ public record AwaitSync(List<String> nodes, String resource, Predicate<DrbdState
 
 	@Override
 	public void describe(DocumentBuilder out) {
-		new Commands.Await(nodes, byHand, what(), PATIENCE).describe(out);
+		new ShellActions.Await(nodes, byHand, what(), PATIENCE).describe(out);
 	}
 
 	/** How many of its hosts have a disk. */

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 
 /** A node that boots and cannot reach the others does not act alone. It would fence the one that has the services. */
@@ -14,7 +14,7 @@ public record BootFencesNobody(String name) implements Precondition {
 	public static final String QUESTION = "ask " + HEADING + " limited systemctl show -p UnitFileState pacemaker\n";
 
 	/** Whether it is known to do that at boot. */
-	public static boolean startsPacemaker(NodeState node) {
+	public static boolean startsPacemaker(SurveyedNode node) {
 		return node.answer(HEADING).ifKnown().filter(unit -> unit.strip().equals("UnitFileState=enabled")).isPresent();
 	}
 
@@ -30,7 +30,7 @@ public record BootFencesNobody(String name) implements Precondition {
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		Optional<NodeState> node = state.node(name);
+		Optional<SurveyedNode> node = state.node(name);
 		Optional<String> unit = node.flatMap(known -> known.answer(HEADING).ifKnown());
 		Optional<String> flags = node.flatMap(known -> known.quorum("Flags"));
 		if (unit.isEmpty() || flags.isEmpty() || state.cib().isEmpty()) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.status.readers.CrmMon;
 
@@ -23,7 +23,7 @@ public record ClusterIsWhole(List<String> names) implements Precondition {
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		for (String name : names) {
-			Optional<String> fault = state.node(name).flatMap(NodeState::monitor).filter(seen -> seen.hasQuorum())
+			Optional<String> fault = state.node(name).flatMap(SurveyedNode::monitor).filter(seen -> seen.hasQuorum())
 					.map(seen -> fault(seen.report()))
 					.orElse(Optional.of(name + " has no quorum, or its Pacemaker does not answer"));
 			if (fault.isPresent()) {

@@ -9,7 +9,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /** Every DRBD copy and every database replica is known to be current. For work that nobody is forced to do. */
 public record CopiesAreCurrent(Draft draft) implements Precondition {
@@ -39,10 +39,11 @@ public record CopiesAreCurrent(Draft draft) implements Precondition {
 			return Optional.of(String.join(" ", faults) + NodesAreOnline.SEE_STATUS);
 		}
 		ClusterMonitor monitor = state.quorateMonitor().get();
-		for (String id : Replica.ids(monitor.report())) {
+		for (String id : DatabaseReplica.ids(monitor.report())) {
 			for (String uname : monitor.running().getOrDefault(id, List.of())) {
-				Replica replica = state.replica(id, uname);
-				if (replica.isStale() || replica.state() == Replica.State.NOT_CHECKED && !state.skips(Skip.REPLICAS)) {
+				DatabaseReplica replica = state.replica(id, uname);
+				if (replica.isStale() || replica.state() == DatabaseReplica.State.NOT_CHECKED
+						&& !state.skips(Skip.REPLICAS)) {
 					return Optional.of("The replica of " + id + " on " + uname + " is not known to be current: "
 							+ replica.reason() + "."
 							+ (replica.isStale() ? NodesAreOnline.SEE_STATUS : ReplicaIsCurrent.CHECK_YOURSELF));

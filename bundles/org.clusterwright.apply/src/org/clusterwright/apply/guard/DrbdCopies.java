@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.readers.CrmMon;
@@ -31,7 +31,7 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 		return agents;
 	}
 
-	public static List<DrbdState.Resource> on(NodeState node) {
+	public static List<DrbdState.Resource> on(SurveyedNode node) {
 		return node.drbd().ifKnown().map(DrbdState::resources).orElse(List.of()).stream()
 				.filter(resource -> !resource.role().isEmpty()).toList();
 	}
@@ -80,7 +80,7 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 				.filter(agent -> agent.getValue().equals(resource)).flatMap(agent -> state.quorateMonitor().stream()
 						.flatMap(monitor -> monitor.running().getOrDefault(agent.getKey(), List.of()).stream()))
 				.toList();
-		return state.nodes().stream().filter(node -> started.contains(draft.uname(node))).map(NodeState::name)
+		return state.nodes().stream().filter(node -> started.contains(draft.uname(node))).map(SurveyedNode::name)
 				.filter(node -> !copies(resource).containsKey(node)).toList();
 	}
 

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.PlannedCluster.Replica;
 import org.clusterwright.status.readers.DrbdState;
@@ -44,7 +44,7 @@ public record DrbdCopy(String node, String version, String role, List<String> di
 	private static final String STAND_ALONE = "StandAlone";
 
 	/** Empty if the resource is not up on the node, or its state cannot be read. */
-	public static Optional<DrbdCopy> of(NodeState node, Replica replica) {
+	public static Optional<DrbdCopy> of(SurveyedNode node, Replica replica) {
 		Matcher found = Pattern.compile("^version: (\\S+)").matcher(node.section("drbd-proc"));
 		String version = found.find() ? found.group(1) : "";
 		Optional<DrbdState.Resource> resource = DrbdState

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.status.readers.DrbdState;
@@ -40,7 +40,7 @@ public record DrbdOutlivesCrash(Draft draft, String name) implements Preconditio
 				.or(() -> state.node(name).flatMap(this::settingAtFault));
 	}
 
-	private Optional<String> settingAtFault(NodeState victim) {
+	private Optional<String> settingAtFault(SurveyedNode victim) {
 		String settings = victim.answer(HEADING).ifKnown().orElse("");
 		if (settings.startsWith("version: 8.")) {
 			return ASYNCHRONOUS_8.matcher(settings).results().findFirst()

@@ -23,9 +23,9 @@ import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.cib.WhyNot;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Explanation;
@@ -90,7 +90,7 @@ public final class IdleServices {
 		elements = configuration.byId();
 	}
 
-	public List<Idle> find(Forecast forecast) throws IOException {
+	public List<Idle> find(PredictedCluster forecast) throws IOException {
 		Map<String, List<String>> idle = monitor.report().instances().stream()
 				.filter(one -> !one.isFenceDevice() && !one.isDisabled() && !one.isOrphaned())
 				.filter(one -> !serving.contains(one.id())).collect(Collectors.groupingBy(CrmMon.Instance::top,
@@ -164,7 +164,7 @@ public final class IdleServices {
 		}
 		String resource = DrbdCopies.agents(cib.live()).getOrDefault(id, "");
 		Map<String, DrbdState.Resource> copies = new LinkedHashMap<>();
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			DrbdCopies.on(node).stream().filter(copy -> DrbdCopies.name(copy).equals(resource))
 					.forEach(copy -> copies.put(node.name(), copy));
 		}

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 
 /**
@@ -53,7 +53,7 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 		if (unknownPath(state).isPresent()) {
 			return unknownPath(state);
 		}
-		NodeState victim = state.node(name).get();
+		SurveyedNode victim = state.node(name).get();
 		if (isOfKernel && !values(victim, "container").isEmpty()) {
 			return Optional.of(name + " is a container, so its host would crash. Stop the container instead.");
 		}
@@ -72,7 +72,7 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 						+ node.answer(HEADING).whyUnknown().map(": "::concat).orElse("") + "." + ELSEWHERE);
 	}
 
-	private Optional<String> dependence(NodeState survivor, NodeState victim, ClusterState state) {
+	private Optional<String> dependence(SurveyedNode survivor, SurveyedNode victim, ClusterState state) {
 		// All nodes have some addresses in common, such as those of loopback and of libvirt's default network.
 		List<String> lost = values(victim, "address").stream()
 				.filter(address -> !values(survivor, "address").contains(address)).toList();
@@ -84,7 +84,7 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 		return floating(survivor, state);
 	}
 
-	private static Optional<String> floating(NodeState survivor, ClusterState state) {
+	private static Optional<String> floating(SurveyedNode survivor, ClusterState state) {
 		boolean floats = state.cib().stream().flatMap(cib -> cib.configuration().all("primitive"))
 				.filter(primitive -> !primitive.isFenceDevice())
 				.flatMap(primitive -> primitive.pair("instance_attributes", "ip").stream())
@@ -93,11 +93,11 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 				+ "which may move. Log in at the node's own address.");
 	}
 
-	private static boolean isOwnClient(NodeState node) {
+	private static boolean isOwnClient(SurveyedNode node) {
 		return values(node, "address").containsAll(values(node, "client")) && values(node, "relayed").isEmpty();
 	}
 
-	private static List<String> values(NodeState node, String key) {
+	private static List<String> values(SurveyedNode node, String key) {
 		return values(node.answer(HEADING).ifKnown().orElse(""), key);
 	}
 

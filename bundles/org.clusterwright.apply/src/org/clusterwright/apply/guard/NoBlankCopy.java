@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 
 /**
@@ -61,7 +61,7 @@ public record NoBlankCopy(String node) implements Precondition {
 	}
 
 	/** Those that have metadata. */
-	private static Stream<Backing> disks(NodeState state) {
+	private static Stream<Backing> disks(SurveyedNode state) {
 		return state.answer(NodeStorage.BACKING).ifKnown().orElse("").lines().map(line -> line.split(" "))
 				.filter(words -> words.length == 5)
 				.map(words -> new Backing(words[0], words[1], words[2], words[3], words[4]));

@@ -14,7 +14,7 @@ import org.clusterwright.apply.cib.FenceQuery;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.fencing.FenceEffect;
@@ -79,7 +79,7 @@ public record NodeCanBeFenced(Draft draft, Shells shells, String name) implement
 		List<String> target = List.of(draft.uname(name));
 		for (StonithDevice registered : way) {
 			String asker = state.nodes().stream().filter(node -> !node.name().equals(name)
-					&& users.mayUse(draft.uname(node), registered.id())).map(NodeState::name).findFirst()
+					&& users.mayUse(draft.uname(node), registered.id())).map(SurveyedNode::name).findFirst()
 					.orElseThrow(() -> new IOException("no node answers that may use " + registered.id()));
 			FenceDevice device = new FenceDevice(registered);
 			FenceQuery.Verdict verdict = new FenceQuery(device, device.printLiveOptions(), target, target)
@@ -102,7 +102,7 @@ public record NodeCanBeFenced(Draft draft, Shells shells, String name) implement
 
 	/** A survivor whose sbd is in trouble may reset itself too. */
 	private static Optional<String> sbdFault(ClusterState state, SbdReliance reliance) {
-		for (NodeState node : reliance.isAny() ? state.nodes() : List.<NodeState>of()) {
+		for (SurveyedNode node : reliance.isAny() ? state.nodes() : List.<SurveyedNode>of()) {
 			Optional<SbdState> sbd = node.sbd().filter(SbdState::isRunning);
 			if (sbd.isEmpty()) {
 				return Optional.of("Fencing relies on sbd, which is not seen to run on " + node.name() + "."

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.model.text.WordList;
@@ -32,11 +32,11 @@ public record NodeIsBlank(String node, boolean isBuild) implements Precondition 
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		return doubt(state.node(node).orElseThrow()).map(doubt -> node + " would be set up as a new machine, but "
-				+ doubt + ". If it belongs to the cluster, restore its " + CorosyncSettings.PATH + ", and remove "
+				+ doubt + ". If it belongs to the cluster, restore its " + CmapSettings.PATH + ", and remove "
 				+ Marks.path(Marks.NEW) + " if it is there. To start over on it: pcs cluster destroy");
 	}
 
-	private Optional<String> doubt(NodeState own) {
+	private Optional<String> doubt(SurveyedNode own) {
 		Optional<String> gap = Stream.of("cmap", "cib", "stored-cib", "monitor")
 				.flatMap(heading -> own.answer(heading).whyUnknown().stream()).findFirst();
 		if (gap.isPresent()) {
@@ -56,7 +56,7 @@ public record NodeIsBlank(String node, boolean isBuild) implements Precondition 
 		return resources.isEmpty() ? Optional.empty() : Optional.of("its Pacemaker has " + WordList.of(resources));
 	}
 
-	private static boolean runsHere(NodeState own, String resource) {
+	private static boolean runsHere(SurveyedNode own, String resource) {
 		return own.monitor().filter(monitor -> monitor.running().getOrDefault(resource, List.of())
 				.contains(own.fact("uname"))).isPresent();
 	}

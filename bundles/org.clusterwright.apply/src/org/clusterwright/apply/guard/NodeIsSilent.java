@@ -16,8 +16,8 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.model.text.ShellQuote;
@@ -46,8 +46,8 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 		String uname = login.isPresent() ? draft.uname(name) : name;
 		Set<String> addresses = new TreeSet<>(Set.of(uname));
 		login.ifPresent(node -> addresses.addAll(node.addresses().values()));
-		for (NodeState other : draft.state().nodes()) {
-			CorosyncSettings file = CorosyncSettings.parse(other.file(CorosyncSettings.PATH).orElse(""));
+		for (SurveyedNode other : draft.state().nodes()) {
+			CmapSettings file = CmapSettings.parse(other.file(CmapSettings.PATH).orElse(""));
 			draft.design().node(name).ifPresent(node -> file.links().forEach(link -> addresses
 					.add(file.get("nodelist.node." + node.id().value() + ".ring" + link + "_addr"))));
 		}
@@ -93,7 +93,7 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 	}
 
 	public Hearing listen(ClusterState state) {
-		List<String> askers = state.nodes().stream().map(NodeState::name).toList();
+		List<String> askers = state.nodes().stream().map(SurveyedNode::name).toList();
 		try {
 			Map<String, String> heard = Shells.inParallel(Stream.concat(Stream.of(name), askers.stream()).toList(),
 					asker -> asker.equals(name) ? overSsh() : from(asker));

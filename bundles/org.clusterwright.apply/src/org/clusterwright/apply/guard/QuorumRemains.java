@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.status.readers.CrmMon;
 import org.clusterwright.status.readers.VoteCount;
@@ -26,7 +26,7 @@ public record QuorumRemains(String name, String uname) implements Precondition {
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			if (!(node.answer("quorum") instanceof Fact.Absent) && count(node).isEmpty()) {
 				return Optional.of(node.answer("quorum").whyUnknown()
 						.map(reason -> "The votes are not known: " + reason + ".")
@@ -49,7 +49,7 @@ public record QuorumRemains(String name, String uname) implements Precondition {
 				.filter(id -> id.matches("\\d{1,10}")).map(Long::valueOf).orElse(-1L);
 	}
 
-	private static Optional<VoteCount> count(NodeState node) {
+	private static Optional<VoteCount> count(SurveyedNode node) {
 		return node.answer("quorum").ifKnown().flatMap(VoteCount::of);
 	}
 

@@ -5,8 +5,8 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Precondition;
 
 /** A node would have quorum after a restart. The last one of several has it only for as long as its corosync runs. */
@@ -27,9 +27,9 @@ public record QuorumReturns(String name) implements Precondition {
 				.orElse(Optional.of(name + " does not answer." + NodesAreOnline.SEE_STATUS));
 	}
 
-	private Optional<String> violation(NodeState node) {
+	private Optional<String> violation(SurveyedNode node) {
 		boolean isLast = node.quorum("Nodes").equals(Optional.of("1"))
-				&& CorosyncSettings.parse(node.file(CorosyncSettings.PATH).orElse("")).nodes().size() > 1;
+				&& CmapSettings.parse(node.file(CmapSettings.PATH).orElse("")).nodes().size() > 1;
 		String flags = node.quorum("Flags").orElse("");
 		boolean startsAlone = flags.matches(".*(2Node|Qdevice|AutoTieBreaker).*") && !flags.contains("WaitForAll");
 		return !isLast || startsAlone ? Optional.empty() : Optional.of(name + " is the last node, and would come back "

@@ -9,7 +9,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Precondition;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /**
  * The copy of a database that is about to take over is not stale. The old primary would take its data.
@@ -27,8 +27,8 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 
 	/** One for each copy that takes over between two states. */
 	public static List<ReplicaIsCurrent> between(ClusterMonitor before, ClusterMonitor after, boolean mayBeUnchecked) {
-		return Replica.ids(before.report()).stream()
-				.flatMap(id -> Replica.successors(id, before.report(), after.report()).stream()
+		return DatabaseReplica.ids(before.report()).stream()
+				.flatMap(id -> DatabaseReplica.successors(id, before.report(), after.report()).stream()
 						.map(uname -> new ReplicaIsCurrent(id, uname, mayBeUnchecked))).toList();
 	}
 
@@ -47,7 +47,7 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 		if (state.quorateMonitor().isEmpty()) {
 			return Optional.of(NodesAreOnline.NO_ANSWER);
 		}
-		return Optional.of(state.replica(id, uname)).filter(Replica::isStale)
+		return Optional.of(state.replica(id, uname)).filter(DatabaseReplica::isStale)
 				.map(replica -> "Pacemaker would promote " + id + " on " + uname + " and lose writes, because "
 						+ replica.reason() + ". Repair that replica, or put its node in standby first.")
 				.or(() -> unchecked(state));
@@ -55,8 +55,8 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 
 	/** Why it must not be promoted, although it is not known to be stale. Needs a node with quorum. */
 	public Optional<String> unchecked(ClusterState state) {
-		Replica replica = state.replica(id, uname);
-		if (replica.state() != Replica.State.NOT_CHECKED || mayBeUnchecked || state.skips(Skip.REPLICAS)) {
+		DatabaseReplica replica = state.replica(id, uname);
+		if (replica.state() != DatabaseReplica.State.NOT_CHECKED || mayBeUnchecked || state.skips(Skip.REPLICAS)) {
 			return Optional.empty();
 		}
 		return Optional.of("Pacemaker would promote " + id + " on " + uname + ", which loses writes unless that "

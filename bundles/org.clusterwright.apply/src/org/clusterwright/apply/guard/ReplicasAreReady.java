@@ -13,7 +13,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /** The promotable resources on a node that is back have caught up. */
 public record ReplicasAreReady(String uname) implements Precondition {
@@ -59,7 +59,7 @@ public record ReplicasAreReady(String uname) implements Precondition {
 
 	private Stream<String> replicas(ClusterState state) {
 		ClusterMonitor monitor = state.quorateMonitor().orElseThrow();
-		return Replica.ids(monitor.report()).stream().filter(monitor.activeOn(List.of(uname))::contains);
+		return DatabaseReplica.ids(monitor.report()).stream().filter(monitor.activeOn(List.of(uname))::contains);
 	}
 
 	/** Of several replicas, an agent may give only one a score. Some agents give none, not even to the primary. */

@@ -8,7 +8,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /**
  * Each database on a node has current replicas elsewhere, which have every write that the node has confirmed. A replica
@@ -31,7 +31,7 @@ public record ReplicasOutliveCrash(String uname) implements Precondition {
 			return Optional.of(NodesAreOnline.NO_ANSWER);
 		}
 		ClusterMonitor monitor = state.quorateMonitor().get();
-		return Replica.ids(monitor.report()).stream().filter(monitor.activeOn(List.of(uname))::contains)
+		return DatabaseReplica.ids(monitor.report()).stream().filter(monitor.activeOn(List.of(uname))::contains)
 				.flatMap(id -> fault(state, monitor, id).stream()).findFirst();
 	}
 
@@ -42,8 +42,8 @@ public record ReplicasOutliveCrash(String uname) implements Precondition {
 			return Optional.of(uname + " has the only running copy of " + id + ". Start a replica first.");
 		}
 		for (String other : others) {
-			Replica replica = state.replica(id, other);
-			if (replica.state() != Replica.State.CURRENT) {
+			DatabaseReplica replica = state.replica(id, other);
+			if (replica.state() != DatabaseReplica.State.CURRENT) {
 				return Optional.of("The replica of " + id + " on " + other + " is not known to be current: "
 						+ replica.reason() + ". Repair it, or check it yourself and follow the test plan by hand.");
 			}

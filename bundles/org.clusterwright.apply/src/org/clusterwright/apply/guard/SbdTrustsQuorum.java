@@ -5,7 +5,7 @@ import java.util.Optional;
 
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.model.sbd.SbdState;
 import org.clusterwright.model.stack.pacemaker.SbdSettings;
@@ -35,7 +35,7 @@ public record SbdTrustsQuorum(List<String> names, long syncSeconds) implements P
 						+ "first, or lower the device's 'sync-timeout'.");
 	}
 
-	private boolean outlives(NodeState node) {
+	private boolean outlives(SurveyedNode node) {
 		// sbd reads its file only when it starts.
 		boolean isBehindFile = SbdSettings.FILES.stream().anyMatch(node::isPending);
 		return !node.answer("sbd").isUnknown() && node.sbd().filter(SbdState::isRunning)

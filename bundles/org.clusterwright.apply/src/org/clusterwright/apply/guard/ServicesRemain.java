@@ -15,7 +15,7 @@ import org.clusterwright.apply.cib.WhyNot;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -33,7 +33,7 @@ public record ServicesRemain(Shells shells, String uname, Set<String> excused, b
 	}
 
 	/** With those excused that have no other node after the steps so far. */
-	public static ServicesRemain asForecast(Forecast forecast, String uname) throws IOException {
+	public static ServicesRemain asForecast(PredictedCluster forecast, String uname) throws IOException {
 		Simulation.Outcome outcome = new ServicesRemain(forecast.shells(), uname, Set.of())
 				.emptied(forecast.draft().state(), forecast.cib());
 		return new ServicesRemain(forecast.shells(), uname,

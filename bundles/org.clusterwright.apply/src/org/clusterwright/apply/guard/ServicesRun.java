@@ -11,7 +11,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Check;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
@@ -19,13 +19,13 @@ import org.clusterwright.core.document.DocumentBuilder;
 
 /** The last check of a job: every service is in service that no operator, rule or missing node keeps out of it. */
 public final class ServicesRun implements SimulatedCondition, Action {
-	private final Forecast planned;
+	private final PredictedCluster planned;
 	private final Set<String> excused;
 	/** As of the last look. */
 	private List<IdleServices.Idle> idle = List.of();
 
 	/** @param excused the services of which the plan has said that they will not run */
-	public ServicesRun(Forecast planned, Set<String> excused) {
+	public ServicesRun(PredictedCluster planned, Set<String> excused) {
 		this.planned = planned;
 		this.excused = excused;
 	}
@@ -42,7 +42,7 @@ public final class ServicesRun implements SimulatedCondition, Action {
 
 	@Override
 	public Optional<String> fault(ClusterState state, ClusterMonitor monitor) throws IOException {
-		Forecast now = Forecast.asFound(new Draft(Draft.Inputs.asFound(planned.draft().design(),
+		PredictedCluster now = PredictedCluster.asFound(new Draft(Draft.Inputs.asFound(planned.draft().design(),
 				state.leavingOut(planned.draft().state().without()))), planned.shells());
 		idle = new IdleServices(now.live(), monitor).find(now);
 		return new FirstCauses(idle.stream().filter(one -> !one.isExplained() && !excused.contains(one.service()))

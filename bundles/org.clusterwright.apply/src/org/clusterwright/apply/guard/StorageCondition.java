@@ -6,8 +6,8 @@ import java.util.function.BiFunction;
 
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.NodeStorage;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
 
 /**
@@ -16,7 +16,7 @@ import org.clusterwright.apply.step.Precondition;
  * @param fault what is wrong with a node's storage, in sentences
  */
 public record StorageCondition(String text, List<String> nodes,
-		BiFunction<NodeState, NodeStorage, Optional<String>> fault) implements Precondition {
+		BiFunction<SurveyedNode, NodeStorage, Optional<String>> fault) implements Precondition {
 	@Override
 	public RefusalCode code() {
 		return RefusalCode.STORAGE;

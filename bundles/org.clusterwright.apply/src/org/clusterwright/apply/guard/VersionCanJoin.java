@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Precondition;
@@ -36,7 +36,7 @@ public record VersionCanJoin(Draft draft, String name) implements Precondition {
 				.filter(node -> !node.name().equals(name) && node.runs("pacemakerd"))
 				.flatMap(node -> node.monitor().flatMap(monitor -> monitor.report().node(draft.uname(node)))
 						.flatMap(CrmMon.Node::featureSet).or(node::featureSet).stream()).toList();
-		return state.node(name).flatMap(NodeState::featureSet).flatMap(own -> own.refusedBy(members)
+		return state.node(name).flatMap(SurveyedNode::featureSet).flatMap(own -> own.refusedBy(members)
 				.map(theirs -> "Pacemaker on " + name + " has the feature set " + own + ", and cannot join nodes with "
 						+ theirs + ". " + (own.major() > theirs.major() ? "Stop the whole cluster to update the others."
 								: state.notUpgraded().contains(name) ? finishUpgrade

@@ -30,8 +30,8 @@ import org.clusterwright.apply.plan.NodeOutages;
 import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.cib.CibOwnership;
@@ -42,7 +42,7 @@ import org.clusterwright.status.PlannedCluster;
 final class Drill {
 	private final JobDraft job;
 	private final Draft draft;
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final DrillScope scope;
 	private final PlannedCluster planned;
 	private List<ClientService> services;

@@ -12,8 +12,8 @@ import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.drill.DrillRecord;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.run.ApplyOutcome;
 import org.clusterwright.apply.run.Journal;
-import org.clusterwright.apply.run.Outcome;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Action;
@@ -88,7 +88,7 @@ public final class DrillProgress {
 	}
 
 	/** After a failure, nodes may be down. One that keeps an open record only makes the next drill go on from there. */
-	public DrillRecord end(Shells shells, Outcome outcome) throws InterruptedIOException {
+	public DrillRecord end(Shells shells, ApplyOutcome outcome) throws InterruptedIOException {
 		take(outcome.clients());
 		record.end(outcome.failure(), outcome.entry().outcome().equals(JournalEntry.CANCELLED));
 		String script = "set -e; umask 077\n" + Journal.write(record.nextJson(), PATH);

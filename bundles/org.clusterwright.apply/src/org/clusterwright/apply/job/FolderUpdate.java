@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import org.clusterwright.apply.plan.CargoUpload;
+import org.clusterwright.apply.plan.CollectedUpload;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.bundle.export.CargoFolder;
+import org.clusterwright.core.bundle.export.CollectedFolder;
 import org.clusterwright.core.bundle.packing.CollectedUpdates;
 import org.clusterwright.core.bundle.packing.Collector;
 import org.clusterwright.formats.setup.UpdateScript;
@@ -32,7 +32,7 @@ public record FolderUpdate(CollectedUpdates updates, boolean isPartial) {
 		if (!Collector.supports(stack.name())) {
 			throw new IOException("no updates can be collected for the stack " + stack.name());
 		}
-		CollectedUpdates updates = CargoFolder.readUpdates(folder, stack);
+		CollectedUpdates updates = CollectedFolder.readUpdates(folder, stack);
 		if (updates.count() == 0) {
 			throw new IOException(folder + " has no packages, because collect has found no updates");
 		}
@@ -41,7 +41,7 @@ public record FolderUpdate(CollectedUpdates updates, boolean isPartial) {
 
 	/** It comes first, so that a folder that any node cannot use takes no node out of service. */
 	void addTrial(Draft draft, List<String> nodes) {
-		updates.cargo().links().forEach(link -> draft.warn(sentence(link)));
+		updates.collected().links().forEach(link -> draft.warn(sentence(link)));
 		if (!updates.unchecked().isEmpty()) {
 			draft.warn(sentence(updates.uncheckedSentence()));
 		}
@@ -49,9 +49,9 @@ public record FolderUpdate(CollectedUpdates updates, boolean isPartial) {
 			draft.warn("Not checked: whether the folder has all updates of each node.");
 		}
 		Map<String, List<String>> files = new LinkedHashMap<>();
-		nodes.forEach(node -> files.put(node, List.copyOf(updates.cargo().files().keySet())));
+		nodes.forEach(node -> files.put(node, List.copyOf(updates.collected().files().keySet())));
 		draft.step(StepKind.CHECK, "Copy the updates to the nodes, and try them")
-				.add(new CargoUpload(updates.cargo(), files))
+				.add(new CollectedUpload(updates.collected(), files))
 				.add(new NodeScript(Risk.NONE, nodes, "trying the updates", script(draft, " --dry-run")))
 				.note("The nodes trust these files, so whoever has filled the folder can run anything as root there.");
 	}
@@ -60,13 +60,13 @@ public record FolderUpdate(CollectedUpdates updates, boolean isPartial) {
 		step.add(new NodeScript(Risk.SERVICES.unchecked("updating the packages"), node,
 				"installing the updates from the folder", script(draft, "")))
 				.note("Takes the packages from the folder, and uses no repository.");
-		step.run(Risk.NONE, node, "rm -rf " + CargoUpload.PACKAGES);
+		step.run(Risk.NONE, node, "rm -rf " + CollectedUpload.PACKAGES);
 	}
 
 	/** This release's script runs, in place of the folder's copy, which may be older. */
 	private String script(Draft draft, String options) {
 		return "sh -c " + ShellQuote.single(UpdateScript.text(draft.cluster().stack().name())) + " " + UpdateScript.NAME
-				+ options + (isPartial ? " --partial" : "") + " --from " + CargoUpload.PACKAGES;
+				+ options + (isPartial ? " --partial" : "") + " --from " + CollectedUpload.PACKAGES;
 	}
 
 	private static String sentence(String text) {

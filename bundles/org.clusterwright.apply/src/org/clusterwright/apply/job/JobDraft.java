@@ -18,8 +18,8 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepKind;
 
 /** A job while it is planned, on a Pacemaker cluster. */
@@ -30,12 +30,12 @@ final class JobDraft {
 	final Job job;
 	final Draft draft;
 	final LiveCib cib;
-	final Forecast forecast;
+	final PredictedCluster forecast;
 
 	JobDraft(Job job, Draft draft, Shells shells) {
 		this.job = job;
 		this.draft = draft;
-		forecast = Forecast.asFound(draft, shells);
+		forecast = PredictedCluster.asFound(draft, shells);
 		cib = forecast.live();
 	}
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.act.Crash;
-import org.clusterwright.apply.act.Fencing;
+import org.clusterwright.apply.act.FenceNode;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.act.TrialRestart;
 import org.clusterwright.apply.nodes.AdvisedOption;
@@ -19,8 +19,8 @@ import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
@@ -89,7 +89,8 @@ public final class JobPlanner {
 
 	/** A node that the design does not have can only be fenced. */
 	private static void checkRemote(Job job, Design design, ClusterState state) throws Refusal {
-		CrmMon.Node node = state.speaker().flatMap(NodeState::monitor).flatMap(seen -> seen.report().node(job.node()))
+		CrmMon.Node node = state.speaker().flatMap(SurveyedNode::monitor)
+				.flatMap(seen -> seen.report().node(job.node()))
 				.filter(CrmMon.Node::isRemote).orElseThrow(() -> new Refusal(RefusalCode.UNKNOWN_NAME, "The cluster "
 						+ "has no node " + job.node() + "; its nodes are " + WordList.of(design.nodeNames()) + "."));
 		if (!job.isFencing()) {
@@ -100,7 +101,7 @@ public final class JobPlanner {
 	}
 
 	private static void fence(JobDraft job) throws IOException {
-		Fencing fencing = new Fencing(job.forecast, job.job.node());
+		FenceNode fencing = new FenceNode(job.forecast, job.job.node());
 		if (job.job.kind() == Job.Kind.FENCE) {
 			fencing.addFence();
 		} else {
@@ -111,7 +112,7 @@ public final class JobPlanner {
 		}
 	}
 
-	private static boolean takesPart(Job job, NodeState node) {
+	private static boolean takesPart(Job job, SurveyedNode node) {
 		if (node.name().equals(job.node())) {
 			return !job.isFencing();
 		}
@@ -136,7 +137,7 @@ public final class JobPlanner {
 				&& job.kind() != Job.Kind.STOP) {
 			throw new Refusal(RefusalCode.UNFINISHED, "An apply has not finished. First apply again, or roll back.");
 		}
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			Optional<String> gap = NEEDED.stream().flatMap(heading -> node.answer(heading).whyUnknown().stream())
 					.findFirst();
 			if (gap.isPresent()) {

@@ -17,9 +17,9 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.VersionCanJoin;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.plan.AbsentParts;
 import org.clusterwright.apply.plan.FenceSteps;
 import org.clusterwright.apply.plan.KeptBuildSteps;
-import org.clusterwright.apply.plan.MissingParts;
 import org.clusterwright.apply.plan.NodeOutages;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Draft;
@@ -90,7 +90,7 @@ final class RollingUpdate {
 					: " on " + WordList.of(stopped)) + ". First use " + operate("start") + ".");
 			return;
 		}
-		new MissingParts(draft).check();
+		new AbsentParts(draft).check();
 		if (!draft.hasNodeOut() && job.job.node().isEmpty()) {
 			// Each node is asked again when its turn comes, but the job should not stop halfway.
 			job.targets().forEach(node -> draft.check(Guards.copiesRemain(draft, node)));

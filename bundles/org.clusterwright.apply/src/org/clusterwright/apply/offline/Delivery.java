@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleRequest;
-import org.clusterwright.core.bundle.export.CargoFolder;
+import org.clusterwright.core.bundle.export.CollectedFolder;
 import org.clusterwright.core.bundle.export.EarlierExport;
 import org.clusterwright.core.bundle.export.EarlierSource;
-import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.export.MissingItems;
 import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.core.bundle.packing.BundledChange;
 import org.clusterwright.core.bundle.packing.Collector;
@@ -93,7 +93,8 @@ public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> c
 	public Shipment shipment(Path folder, boolean isSealed, boolean isSigned) throws IOException {
 		EffectiveCluster cluster = cluster();
 		PackingList list = list(cluster);
-		return new Shipment(cluster, list, Optional.of(CargoFolder.read(folder, cluster.stack(), list)), seal(isSealed),
+		return new Shipment(cluster, list, Optional.of(CollectedFolder.read(folder, cluster.stack(), list)),
+				seal(isSealed),
 				isSigned);
 	}
 
@@ -182,7 +183,7 @@ public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> c
 	public List<String> guestsWithoutSystem() {
 		EffectiveCluster cluster = cluster();
 		boolean makesGuests = cluster.unmanaged().isEmpty() || change.isPresent();
-		List<String> names = new ArrayList<>(makesGuests ? Shortfall.guestsWithoutSystem(cluster) : List.of());
+		List<String> names = new ArrayList<>(makesGuests ? MissingItems.guestsWithoutSystem(cluster) : List.of());
 		change.ifPresent(since -> since.earlier().cluster().guests().all()
 				.forEach(guest -> names.remove(guest.name().value())));
 		return names;

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.EditCib;
-import org.clusterwright.apply.act.Vouch;
+import org.clusterwright.apply.act.NodeOffConsent;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.Refusal;
@@ -24,11 +24,11 @@ import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.text.WordList;
@@ -60,7 +60,7 @@ final class ActionDraft {
 	/** What is run, once it has been planned. */
 	Optional<Proposal> proposal = Optional.empty();
 	private Draft work;
-	private Forecast forecast;
+	private PredictedCluster forecast;
 	private final Map<String, ResourceList> lists = new LinkedHashMap<>();
 
 	ActionDraft(Design design, ClusterState state, Shells shells, Request request) {
@@ -85,7 +85,7 @@ final class ActionDraft {
 	}
 
 	List<String> answering() {
-		return state.nodes().stream().map(NodeState::name).toList();
+		return state.nodes().stream().map(SurveyedNode::name).toList();
 	}
 
 	ResourceList list() throws Refusal {
@@ -161,10 +161,10 @@ final class ActionDraft {
 		return work.stepCount() > 0;
 	}
 
-	Forecast forecast() throws Refusal {
+	PredictedCluster forecast() throws Refusal {
 		if (forecast == null) {
 			cib();
-			forecast = Forecast.asFound(work, shells);
+			forecast = PredictedCluster.asFound(work, shells);
 		}
 		return forecast;
 	}
@@ -175,7 +175,7 @@ final class ActionDraft {
 
 	/** Ends the planning of an action. */
 	void propose() {
-		proposal = Optional.of(Proposal.asFound(work, Optional.ofNullable(forecast).map(Forecast::live)));
+		proposal = Optional.of(Proposal.asFound(work, Optional.ofNullable(forecast).map(PredictedCluster::live)));
 	}
 
 	void goal(String sentence, String id, Predicate<Resource> test) {
@@ -205,6 +205,7 @@ final class ActionDraft {
 		return new ActionPlan(request, design.name(), List.copyOf(facts), steps, List.copyOf(changes),
 				List.copyOf(effects), Stream.concat(plan.warnings().stream(), warnings.stream()).toList(), all,
 				plan.isOutage(), plan.destroysData() || request.kind() == Request.Kind.SPLIT_BRAIN, answering(),
-				proposal.map(Proposal::plan).filter(_ -> request.kind().isJob()), Vouch.of(plan), state.lock());
+				proposal.map(Proposal::plan).filter(_ -> request.kind().isJob()), NodeOffConsent.of(plan),
+				state.lock());
 	}
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.act.Vouch;
+import org.clusterwright.apply.act.NodeOffConsent;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Lock;
@@ -26,11 +26,11 @@ import org.clusterwright.apply.step.ChangePlan;
  * @param isOutage  whether it stops a service that the request does not name, or fences a node
  * @param nodes     those that have answered
  * @param job       the steps of a job. {@code steps} then has their plain commands, and {@code effects} their outline.
- * @param vouch     what the user has to agree to about nodes that are taken to be off
+ * @param offConsent     what the user has to agree to about nodes that are taken to be off
  */
 public record ActionPlan(Request request, String cluster, List<String> facts, List<Step> steps,
 		List<ResourceChange> changes, List<String> effects, List<String> warnings, Map<String, RefusalCode> refusals,
-		boolean isOutage, boolean destroysData, List<String> nodes, Optional<ChangePlan> job, Vouch vouch,
+		boolean isOutage, boolean destroysData, List<String> nodes, Optional<ChangePlan> job, NodeOffConsent offConsent,
 		Optional<Lock> lock) {
 	/** Commands for one node. They stop at the first that fails. */
 	public record Step(String node, List<String> commands) {
@@ -42,24 +42,24 @@ public record ActionPlan(Request request, String cluster, List<String> facts, Li
 
 	/** Whether it starts the cluster without some of its nodes, which needs its own consent. */
 	public boolean startsAlone() {
-		return vouch.overridesQuorum();
+		return offConsent.overridesQuorum();
 	}
 
 	/** Whether the user has to vouch that nodes have no power. */
 	public boolean confirmsFencing() {
-		return !vouch.seenOff().isEmpty();
+		return !offConsent.seenOff().isEmpty();
 	}
 
 	/** What the user has to type, where a plain yes is not enough. */
 	public Optional<String> nameToType() {
-		return confirmsFencing() ? Optional.of(String.join(",", vouch.seenOff()))
+		return confirmsFencing() ? Optional.of(String.join(",", offConsent.seenOff()))
 				: Optional.of(cluster).filter(_ -> isOutage || destroysData() || startsAlone());
 	}
 
 	/** Whether consent to this holds for a later plan of the same request. */
 	boolean covers(ActionPlan later) {
 		if (later.isOutage != isOutage || later.startsAlone() && !startsAlone()
-				|| !vouch.seenOff().containsAll(later.vouch.seenOff())) {
+				|| !offConsent.seenOff().containsAll(later.offConsent.seenOff())) {
 			return false;
 		}
 		// A cluster that is recovering never holds still, so it is enough that no more is interrupted.

@@ -26,9 +26,9 @@ import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.core.output.write.SecretSource;
@@ -150,7 +150,7 @@ public final class ClusterActions {
 		}
 		Draft draft = new Draft(new Draft.Inputs(state.isSimulated() ? design.simulated() : design, Optional.empty(),
 				state, SecretSource.NONE, false, false));
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			if (new IdentityCheck(draft).isRightMachine(design.node(node.name()).orElseThrow(), node)) {
 				draft.clusterName(node).filter(name -> !name.equals(design.name())).ifPresent(other -> draft
 						.refuse(RefusalCode.WRONG_MACHINE,

@@ -19,13 +19,13 @@ import org.clusterwright.apply.job.DrillProgress;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.run.Outcome;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.Preconditions;
-import org.clusterwright.apply.run.Progress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
@@ -51,13 +51,14 @@ record JobAction(ActionDraft draft) {
 	}
 
 	private static String sentence(ResourceChange change) {
-		return change.service() + " " + Prediction.verb(change)
+		return change.service() + " " + ActionPrediction.verb(change)
 				+ (change.kind() == ResourceChange.Kind.PROMOTE || change.promoted().isEmpty() ? "."
 						: ", and is promoted on " + WordList.of(change.promoted()) + ".");
 	}
 
 	private void show(int number, Step step) {
-		List<ResourceChange> changes = step.changes().stream().map(change -> Prediction.named(draft, change)).toList();
+		List<ResourceChange> changes = step.changes().stream().map(change -> ActionPrediction.named(draft, change))
+				.toList();
 		draft.changes.addAll(changes);
 		draft.effects.add(number + ". " + step.title() + (step.isOutage() ? " (an outage)" : ""));
 		Stream<String> services = changes.isEmpty() ? step.services().stream().map(service -> service + " stops.")
@@ -79,7 +80,7 @@ record JobAction(ActionDraft draft) {
 		if (job.isFencing() || job.kind() == Job.Kind.STOP) {
 			run.hurried();
 		}
-		Outcome outcome = run.runJob(job.words(), job.argument(), draft.request.title(), without, job.isFencing());
+		ApplyOutcome outcome = run.runJob(job.words(), job.argument(), draft.request.title(), without, job.isFencing());
 		List<String> found = new ArrayList<>(outcome.warnings());
 		Optional<DrillRecord> drill = Optional.empty();
 		for (DrillProgress progress : DrillProgress.of(proposal.plan()).stream().toList()) {
@@ -107,7 +108,7 @@ record JobAction(ActionDraft draft) {
 				drill);
 	}
 
-	private static String wayOn(Job job, Outcome outcome) {
+	private static String wayOn(Job job, ApplyOutcome outcome) {
 		if (job.kind() == Job.Kind.UPDATE && outcome.entry().steps().stream()
 				.anyMatch(step -> step.done() && step.kind().equals(StepKind.PACKAGES.id()))) {
 			return "Run the same job again to finish the update. Until then, a node with an older Pacemaker may be "
@@ -128,11 +129,11 @@ record JobAction(ActionDraft draft) {
 	}
 
 	List<String> nodes() {
-		return draft.proposal.orElseThrow().state().nodes().stream().map(NodeState::name).toList();
+		return draft.proposal.orElseThrow().state().nodes().stream().map(SurveyedNode::name).toList();
 	}
 
 	/** @param steps 0 for an action, whose only step needs no heading */
-	record Lines(Consumer<String> out, int steps, BooleanSupplier stopsAfterStep) implements Progress {
+	record Lines(Consumer<String> out, int steps, BooleanSupplier stopsAfterStep) implements ApplyProgress {
 		@Override
 		public boolean isCancelled() {
 			return stopsAfterStep.getAsBoolean();

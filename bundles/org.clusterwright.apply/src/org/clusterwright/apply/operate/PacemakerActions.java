@@ -26,7 +26,7 @@ import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Node;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.ValueOwner;
 import org.clusterwright.model.text.WordList;
@@ -70,7 +70,7 @@ final class PacemakerActions {
 		}
 	}
 
-	private Optional<Prediction> finish(String unchanged, List<String> meantToStop) throws IOException {
+	private Optional<ActionPrediction> finish(String unchanged, List<String> meantToStop) throws IOException {
 		EditCib edit = draft.edit();
 		edit.runAtOnce(commands);
 		boolean isBan = draft.request.kind() == Request.Kind.BAN;
@@ -105,8 +105,8 @@ final class PacemakerActions {
 		return Optional.empty();
 	}
 
-	private Prediction show(Impact impact) {
-		Prediction prediction = Prediction.of(draft, impact);
+	private ActionPrediction show(Impact impact) {
+		ActionPrediction prediction = ActionPrediction.of(draft, impact);
 		prediction.addTo(draft, "");
 		if (prediction.changes().isEmpty()) {
 			draft.effects.add("Nothing starts, stops or moves.");
@@ -204,7 +204,7 @@ final class PacemakerActions {
 						+ ". Name each to end that.");
 			}
 		}
-		Optional<Prediction> prediction = finish(sentence + " already.", List.of());
+		Optional<ActionPrediction> prediction = finish(sentence + " already.", List.of());
 		if (prediction.isPresent() && isOn) {
 			draft.warnings.add("Until maintenance mode ends, nothing in it is monitored, restarted or moved, even if "
 					+ "it fails.");
@@ -216,11 +216,11 @@ final class PacemakerActions {
 	}
 
 	/** A Pacemaker that stops in maintenance mode leaves its resources running. */
-	private void guardUnwatchedNodes(Prediction prediction) throws Refusal {
+	private void guardUnwatchedNodes(ActionPrediction prediction) throws Refusal {
 		List<String> starting = prediction.changes().stream().filter(change -> !change.isFenceDevice()
 				&& (change.kind() == ResourceChange.Kind.START || change.kind() == ResourceChange.Kind.PROMOTE))
 				.map(ResourceChange::service).distinct().toList();
-		for (NodeState node : draft.state.nodes().stream().filter(one -> !one.runs("pacemakerd")).toList()) {
+		for (SurveyedNode node : draft.state.nodes().stream().filter(one -> !one.runs("pacemakerd")).toList()) {
 			String doubt = "what still runs on " + node.name() + ", where Pacemaker is stopped. ";
 			if (!starting.isEmpty() && !isAccountedFor(draft.node(node.name()).uname())) {
 				throw new Refusal(RefusalCode.STILL_ACTIVE, "The cluster does not know " + doubt + WordList.of(starting)
@@ -311,9 +311,9 @@ final class PacemakerActions {
 			reset(element(resource), ROLE, holds, "Started");
 			draft.goal(resource.name() + " is enabled", resource.id(), now -> !now.is(Mark.DISABLED));
 		}
-		Optional<Prediction> prediction = finish(draft.request.subject() + " is enabled already.", List.of());
-		ResourceList after = prediction.map(Prediction::after).orElse(list);
-		CibElement then = prediction.map(Prediction::cib).orElse(draft.cib());
+		Optional<ActionPrediction> prediction = finish(draft.request.subject() + " is enabled already.", List.of());
+		ResourceList after = prediction.map(ActionPrediction::after).orElse(list);
+		CibElement then = prediction.map(ActionPrediction::cib).orElse(draft.cib());
 		for (Resource resource : subjects) {
 			after.resource(resource.id()).filter(r -> r.state() != State.RUNNING).ifPresent(r -> draft.warnings
 					.add(r.name() + " will not run. " + draft.why(then, r, Optional.empty())));

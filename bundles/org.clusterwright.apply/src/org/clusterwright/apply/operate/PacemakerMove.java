@@ -87,12 +87,13 @@ final class PacemakerMove {
 
 	private boolean tryMove(Node target) throws IOException {
 		EditCib edit = draft.edit();
-		Prediction moved = Prediction.of(draft, edit.runBriefly(CibCommand.move(draft.design.cluster(), resource.id(),
+		ActionPrediction moved =
+				ActionPrediction.of(draft, edit.runBriefly(CibCommand.move(draft.design.cluster(), resource.id(),
 				target.uname(), resource.is(Mark.PROMOTABLE)), constraint()));
 		if (!isOn(moved.after(), target)) {
 			return false;
 		}
-		Prediction released = moved.then(draft, edit.release());
+		ActionPrediction released = moved.then(draft, edit.release());
 		draft.request = new Request(Request.Kind.MOVE, resource.name(), target.name());
 		moved.addTo(draft, "");
 		released.addTo(draft, "Once the constraint is gone: ");

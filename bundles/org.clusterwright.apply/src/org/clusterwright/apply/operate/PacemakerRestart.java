@@ -23,7 +23,7 @@ record PacemakerRestart(ActionDraft draft) {
 		}
 		EditCib edit = draft.edit();
 		List<Impact> stages = edit.restart(resource.id());
-		Prediction stopped = Prediction.of(draft, stages.getFirst());
+		ActionPrediction stopped = ActionPrediction.of(draft, stages.getFirst());
 		stopped.addTo(draft, "");
 		stopped.then(draft, stages.getLast()).addTo(draft, "Then ");
 		draft.goal(resource.name() + " runs again", resource.id(), now -> now.state() == ResourceList.State.RUNNING

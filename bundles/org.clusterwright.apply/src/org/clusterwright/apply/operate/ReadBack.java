@@ -24,7 +24,7 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.operate.ResourceList.Failure;
 import org.clusterwright.apply.operate.ResourceList.Resource;
 import org.clusterwright.apply.operate.ResourceList.State;
-import org.clusterwright.apply.run.Outcome;
+import org.clusterwright.apply.run.ApplyOutcome;
 import org.clusterwright.apply.run.StepRun;
 import org.clusterwright.apply.state.FailureSurvey;
 import org.clusterwright.apply.state.JournalEntry;
@@ -65,7 +65,7 @@ final class ReadBack implements StepRun.Verification {
 	}
 
 	/** The user needs to know how the cluster is also after a command has failed. */
-	ActionResult result(Outcome outcome) {
+	ActionResult result(ApplyOutcome outcome) {
 		try {
 			if (outcome.entry().outcome().equals(JournalEntry.CANCELLED)) {
 				problems.add("Canceled. What the cluster has begun goes on, and nothing is undone.");

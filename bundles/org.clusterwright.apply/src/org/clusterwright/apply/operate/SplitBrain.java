@@ -18,7 +18,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceList.Resource;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.PlannedCluster.Replica;
@@ -125,7 +125,7 @@ final class SplitBrain {
 			throw new Refusal(RefusalCode.HELD, clone.get().id() + " has a move or ban. Clear it first.");
 		}
 		EditCib ban = draft.edit();
-		Prediction banned = Prediction.of(draft,
+		ActionPrediction banned = ActionPrediction.of(draft,
 				ban.runBriefly(CibCommand.ban(draft.design.cluster(), clone.get().id(), uname, true), id));
 		List<String> migrating = banned.changes().stream().filter(c -> c.kind() == ResourceChange.Kind.MIGRATE)
 				.map(ResourceChange::service).toList();
@@ -151,7 +151,7 @@ final class SplitBrain {
 	void readBack(List<String> found, List<String> problems) throws IOException {
 		for (String node : replica.nodes()) {
 			Sections sections = new Sections();
-			Optional<DrbdCopy> copy = DrbdCopy.of(new NodeState(node, sections.read(draft.shells.query(node,
+			Optional<DrbdCopy> copy = DrbdCopy.of(new SurveyedNode(node, sections.read(draft.shells.query(node,
 					sections.function() + DrbdCopy.SCRIPT).output())), replica);
 			if (copy.filter(c -> c.hasConnection() && !c.isStandAlone()).isPresent()) {
 				found.add(copy.get().states() + ".");

@@ -72,7 +72,7 @@ public final class BuildObstacles {
 	}
 
 	private List<String> packages(String node) {
-		List<String> missing = NodeSetup.missingPackages(draft, node);
+		List<String> missing = NodeSetupSteps.missingPackages(draft, node);
 		List<String> found = new ArrayList<>();
 		boolean getsRepository = RepositoryFiles.of(draft.cluster()).stream().anyMatch(
 				file -> !file.content().text().equals(draft.node(node).file(file.path().text()).orElse("")));
@@ -132,7 +132,7 @@ public final class BuildObstacles {
 	/** With a package or a new node's reboot. On EL, packages pull in the modules that they need. */
 	private boolean mayCome(String node, String module, ModuleState found) {
 		boolean isRpm = draft.cluster().stack().packaging().format() != Packaging.Format.DEB;
-		boolean getsPackage = NodeSetup.missingPackages(draft, node).stream()
+		boolean getsPackage = NodeSetupSteps.missingPackages(draft, node).stream()
 				.anyMatch(name -> module.equals("drbd") ? name.matches("kmod-drbd.*|drbd-dkms") : isRpm);
 		boolean reboots = draft.newNodes().contains(node) && !draft.files(file -> file.node().equals(node)).isEmpty();
 		return found == ModuleState.MISSING && getsPackage

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -50,8 +50,8 @@ public final class BuildState {
 	private final Map<List<String>, Answer> lists = new HashMap<>();
 	private final List<Fact<?>> unknowns = new ArrayList<>();
 
-	public BuildState(EffectiveCluster cluster, List<NodeState> nodes) {
-		for (NodeState node : nodes) {
+	public BuildState(EffectiveCluster cluster, List<SurveyedNode> nodes) {
+		for (SurveyedNode node : nodes) {
 			String name = node.name();
 			for (BuildStep step : BuildProbe.tested(cluster, name)) {
 				read(node, BuildProbe.STEP + step.id(), List.of("done", "undone")).ifPresent(
@@ -70,7 +70,7 @@ public final class BuildState {
 		}
 	}
 
-	private Optional<Answer> read(NodeState node, String heading, List<String> lastWords) {
+	private Optional<Answer> read(SurveyedNode node, String heading, List<String> lastWords) {
 		Fact<Answer> fact = node.answer(heading).flatMap(text -> {
 			// A repository's address may hold a login.
 			List<String> lines = text.replaceAll("://[^/\\s]*@", "://").lines().filter(line -> !line.isBlank())

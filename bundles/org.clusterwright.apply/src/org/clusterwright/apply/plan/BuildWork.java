@@ -9,11 +9,11 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.setup.BuildStep;
@@ -152,19 +152,19 @@ final class BuildWork {
 			} else if (step.handling() == Handling.COMPARE) {
 				checks.put(new SameOutput(nodes(step), step.test(), advice(step)), step.section());
 			} else {
-				checks.put(new Commands.Require(undone, "(" + step.test() + ")", advice(step)), step.section());
+				checks.put(new ShellActions.Require(undone, "(" + step.test() + ")", advice(step)), step.section());
 			}
 		}
 		return checks;
 	}
 
 	private boolean isTouched(BuildStep step, String node) {
-		return isNewOn(step, node) || !NodeSetup.missingPackages(draft, node).isEmpty()
+		return isNewOn(step, node) || !NodeSetupSteps.missingPackages(draft, node).isEmpty()
 				|| files.stream().anyMatch(file -> step.test().contains(file.path()))
 				|| steps.all().stream().anyMatch(other -> other.section().equals(step.section()) && isToRun(other));
 	}
 
 	private static String advice(BuildStep step) {
-		return NodeSetup.runbook(step.section());
+		return NodeSetupSteps.runbook(step.section());
 	}
 }

@@ -17,8 +17,8 @@ import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.storage.PafPlanner;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.apply.walk.PlanWalk;
@@ -53,9 +53,9 @@ public final class ChangePlanner {
 	private final Optional<Shells> shells;
 	private final LiveCib cib;
 	private final StorageSteps storage;
-	private final Membership membership;
+	private final MembershipSteps membership;
 	private final CorosyncChange corosync;
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final NodeOutages outages;
 	private final SbdChange sbd;
 	private final StackUpgrade upgrade;
@@ -68,9 +68,9 @@ public final class ChangePlanner {
 		upgrade = new StackUpgrade(draft);
 		cib = new LiveCib(draft);
 		storage = new StorageSteps(draft);
-		membership = new Membership(draft, cib.live());
+		membership = new MembershipSteps(draft, cib.live());
 		corosync = new CorosyncChange(draft);
-		forecast = new Forecast(draft, cib, shells);
+		forecast = new PredictedCluster(draft, cib, shells);
 		outages = new NodeOutages(draft, forecast);
 		sbd = new SbdChange(forecast);
 	}
@@ -99,7 +99,7 @@ public final class ChangePlanner {
 		if (!draft.isRefused()) {
 			new KnowledgeCheck(draft).run();
 			new ScopeCheck(draft).check();
-			new MissingParts(draft).check();
+			new AbsentParts(draft).check();
 			inputs.state().behind().forEach(draft::bringBack);
 		}
 		return draft;
@@ -145,7 +145,7 @@ public final class ChangePlanner {
 
 	/** Returns what would not work between two of the steps. */
 	private Optional<String> draftSteps() throws IOException {
-		NodeSetup setup = new NodeSetup(draft);
+		NodeSetupSteps setup = new NodeSetupSteps(draft);
 		membership.check();
 		if (draft.design().manages(ManagedPart.COROSYNC)) {
 			corosync.check();
@@ -154,7 +154,7 @@ public final class ChangePlanner {
 		storage.check();
 		sbd.check(corosync);
 		new FileSteps(draft).refuseNewExposure();
-		new MissingParts(draft).refuseFullStop();
+		new AbsentParts(draft).refuseFullStop();
 		hasSteps = !draft.isRefused();
 		// The steps are worth reading while a repository or a module is still missing.
 		setup.check();
@@ -168,7 +168,7 @@ public final class ChangePlanner {
 	private Result finish() throws IOException {
 		if (hasSteps) {
 			new SiteWork(draft).add();
-			new MissingParts(draft).finish();
+			new AbsentParts(draft).finish();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			new ScopeCheck(draft).warnOfReturningDangers();
 			if (!draft.isOffline()) {
@@ -189,16 +189,16 @@ public final class ChangePlanner {
 		return !membership.replaced().isEmpty() || storage.refills();
 	}
 
-	private void addSteps(NodeSetup setup) throws IOException {
+	private void addSteps(NodeSetupSteps setup) throws IOException {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
-		CargoSteps cargo = new CargoSteps(draft);
-		cargo.addUpload();
+		CollectedSteps collected = new CollectedSteps(draft);
+		collected.addUpload();
 		membership.addLeave(forecast);
 		new NodeNaming(draft).addSteps();
 		files.addRepositories();
 		setup.addPackages();
-		cargo.addSupplies();
+		collected.addSupplies();
 		setup.addNewNodes();
 		setup.addKeys();
 		HostsSteps hosts = new HostsSteps(draft, cib);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.model.text.WordList;
@@ -71,7 +71,7 @@ public final class CmanHealth {
 		});
 	}
 
-	private static Optional<String> fault(NodeState node, boolean needsRgmanager) {
+	private static Optional<String> fault(SurveyedNode node, boolean needsRgmanager) {
 		String name = node.name();
 		Optional<String> unknown = Stream.of("cman", "cman-nodes", "fence-domain", "clustat")
 				.flatMap(heading -> node.answer(heading).whyUnknown().stream()).findFirst();
@@ -128,7 +128,7 @@ public final class CmanHealth {
 				+ design.allowedNodes(service).stream().findFirst().map(node -> " -m " + quote(node)).orElse("");
 	}
 
-	private void checkReplication(NodeState node) {
+	private void checkReplication(SurveyedNode node) {
 		String drbd = node.section("drbd");
 		Optional<DrbdState> state = drbd.isBlank() ? Optional.of(DrbdState.NONE) : DrbdState.read(drbd);
 		if (state.isEmpty()) {

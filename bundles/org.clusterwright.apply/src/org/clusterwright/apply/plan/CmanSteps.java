@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -90,7 +90,7 @@ final class CmanSteps {
 		}
 	}
 
-	static Optional<Long> runningVersion(NodeState node) {
+	static Optional<Long> runningVersion(SurveyedNode node) {
 		return Pattern.compile("(?m)^Config Version: (\\d{1,18})").matcher(node.section("cman")).results()
 				.map(match -> Long.valueOf(match.group(1))).findFirst();
 	}

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -36,22 +36,22 @@ final class CorosyncChange {
 			"quorum.expected_votes_tracking", "0", "totem.link_mode", "passive");
 
 	private final Draft draft;
-	private final CorosyncSettings wanted;
-	private final Map<String, CorosyncSettings> running = new LinkedHashMap<>();
+	private final CmapSettings wanted;
+	private final Map<String, CmapSettings> running = new LinkedHashMap<>();
 	private final Set<String> keys = new TreeSet<>();
 
 	CorosyncChange(Draft draft) {
 		this.draft = draft;
 		wanted = wanted(draft.design().nodeNames().getFirst()).shared();
 		for (String name : draft.members()) {
-			running.put(name, CorosyncSettings.running(draft.node(name), wanted(name)));
+			running.put(name, CmapSettings.running(draft.node(name), wanted(name)));
 			keys.addAll(keysThatDiffer(name));
 		}
 	}
 
 	/** Without those that are only written in another way. */
 	private Set<String> keysThatDiffer(String node) {
-		CorosyncSettings old = running.get(node);
+		CmapSettings old = running.get(node);
 		Set<String> differing = old.keysThatDiffer(wanted(node));
 		differing.removeIf(key -> DEFAULTS.containsKey(key) && old.values().getOrDefault(key, DEFAULTS.get(key))
 				.equals(wanted.values().getOrDefault(key, DEFAULTS.get(key))));
@@ -63,7 +63,7 @@ final class CorosyncChange {
 	}
 
 	private WaitForAll waitForAll(String node) {
-		CorosyncSettings file = CorosyncSettings.parse(draft.node(node).activeFile(CorosyncSettings.PATH).orElse(""));
+		CmapSettings file = CmapSettings.parse(draft.node(node).activeFile(CmapSettings.PATH).orElse(""));
 		boolean wasTwoNodes = file.get(WaitForAll.TWO_NODE).equals("1")
 				|| draft.previous().filter(old -> old.cluster().quorum().twoNode().value()).isPresent();
 		return new WaitForAll(draft.node(node), file, wanted, wasTwoNodes);
@@ -84,22 +84,22 @@ final class CorosyncChange {
 	}
 
 	private boolean isReadAtStart(String key) {
-		return READ_ONLY.matcher(key).matches() || CorosyncSettings.isIgnoredByReload(key)
+		return READ_ONLY.matcher(key).matches() || CmapSettings.isIgnoredByReload(key)
 				|| versions().corosyncIsBefore("3.1") && CRYPTO.matcher(key).matches()
 				|| versions().corosyncIsBefore("3") && READ_ONLY_IN_2.matcher(key).matches();
 	}
 
 	/** What all nodes share. */
-	CorosyncSettings wanted() {
+	CmapSettings wanted() {
 		return wanted;
 	}
 
-	CorosyncSettings wanted(String node) {
-		return CorosyncSettings.of(draft.design(), node);
+	CmapSettings wanted(String node) {
+		return CmapSettings.of(draft.design(), node);
 	}
 
 	/** By the node's name. */
-	Map<String, CorosyncSettings> running() {
+	Map<String, CmapSettings> running() {
 		return running;
 	}
 
@@ -118,7 +118,7 @@ final class CorosyncChange {
 		} else if (HealthCheck.waitsForNodeThatIsOut(draft.state())) {
 			draft.requireFullStop("an interrupted apply has left a node out, and the others have no quorum without it");
 		} else if (isSplit() && draft.members().stream()
-				.anyMatch(n -> draft.node(n).isPending(CorosyncSettings.PATH))) {
+				.anyMatch(n -> draft.node(n).isPending(CmapSettings.PATH))) {
 			draft.requireFullStop("an interrupted apply has left its nodes with settings that do not fit together");
 		}
 		running.keySet().forEach(this::check);
@@ -134,7 +134,7 @@ final class CorosyncChange {
 
 	/** Whether some node runs corosync, with other settings than its peers and without them. */
 	private boolean isSplit() {
-		return running.values().stream().map(CorosyncSettings::shared).distinct().count() > 1
+		return running.values().stream().map(CmapSettings::shared).distinct().count() > 1
 				&& draft.members().stream().map(n -> draft.node(n).cmap())
 				.anyMatch(cmap -> !cmap.isEmpty() && cmap.entrySet().stream()
 						.filter(e -> e.getKey().endsWith(".status") && e.getValue().equals("joined")).count() == 1)
@@ -142,7 +142,7 @@ final class CorosyncChange {
 	}
 
 	private void check(String node) {
-		CorosyncSettings old = running.get(node);
+		CmapSettings old = running.get(node);
 		boolean isKnet = wanted.get("totem.transport").matches("knet|") && !versions().corosyncIsBefore("3");
 		for (String key : keysThatDiffer(node)) {
 			Matcher link = OF_LINK.matcher(key);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.clusterwright.apply.act.ReloadCorosync;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -50,8 +50,8 @@ final class CorosyncSteps {
 				new ReloadCorosync(draft, members).needAllVotes();
 			}
 			new ReloadCorosync(draft, members).add(step, files, change.versions().corosyncIsBefore("3")
-					? "COROSYNC_MAIN_CONFIG_FILE=files" + CorosyncSettings.PATH + " corosync -t"
-					: "corosync -t -c files" + CorosyncSettings.PATH);
+					? "COROSYNC_MAIN_CONFIG_FILE=files" + CmapSettings.PATH + " corosync -t"
+					: "corosync -t -c files" + CmapSettings.PATH);
 			members.stream().collect(Collectors.groupingBy(this::readBack, LinkedHashMap::new, Collectors.toList()))
 					.forEach((test, nodes) -> step.await(nodes, test, "corosync has the new settings", PATIENCE));
 			addQuorumDevice(() -> step, change.keys().stream().anyMatch(key -> key.startsWith("quorum.device.")));
@@ -70,9 +70,9 @@ final class CorosyncSteps {
 	}
 
 	private String readBack(String node) {
-		CorosyncSettings wanted = change.wanted(node);
+		CmapSettings wanted = change.wanted(node);
 		List<String> tests = new ArrayList<>();
-		for (String key : change.keys().stream().filter(CorosyncSettings::isShownByCmap).toList()) {
+		for (String key : change.keys().stream().filter(CmapSettings::isShownByCmap).toList()) {
 			tests.add(hasValue(key, wanted.get(key)));
 		}
 		if (change.keys().contains("totem.token")) {

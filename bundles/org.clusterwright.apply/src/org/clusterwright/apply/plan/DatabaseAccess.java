@@ -126,7 +126,7 @@ public final class DatabaseAccess {
 			List<String> options = place().orElseThrow();
 			StepBuilder step = draft.step(StepKind.SYSTEM, "Reload PostgreSQL in " + service)
 					.reload(Risk.CONNECTIONS.unchecked(CHANGING), nodes, PostgresAccessStep.call("reload", options))
-					.add(new Remarks(nodes, PostgresAccessStep.call("remarks", options)))
+					.add(new QueryWarnings(nodes, PostgresAccessStep.call("remarks", options)))
 					.note("Where it runs, it first tests its new pg_hba.conf. Its clients stay connected.");
 			clear(step, marks);
 		}
@@ -161,7 +161,7 @@ public final class DatabaseAccess {
 		Risk risk = wanted.containsAll(earlier) && isChanged ? Risk.CONNECTIONS : Risk.CONNECTIONS.unchecked(CHANGING);
 		StepBuilder step = draft.step(StepKind.SYSTEM, "Give PostgreSQL in " + service + " its access rules")
 				.add(Marks.set(nodes, begun)).reload(risk, nodes, PostgresAccessStep.call("update", options))
-				.add(new Remarks(nodes, PostgresAccessStep.call("remarks", options))).add(Marks.set(nodes, mark));
+				.add(new QueryWarnings(nodes, PostgresAccessStep.call("remarks", options))).add(Marks.set(nodes, mark));
 		clear(step, otherMarks);
 		describe(step, earlier, place.get().contains("--mount"));
 	}

@@ -53,7 +53,7 @@ public final class FenceSteps {
 		// A new device may need a package, a network or a node that is not there yet.
 		boolean isReady = draft.newNodes().isEmpty() && !draft.state().hasMark(Marks.STOPPED)
 				&& draft.files(FileSteps::isReadAtBoot).isEmpty()
-				&& draft.members().stream().allMatch(node -> NodeSetup.missingPackages(draft, node).isEmpty());
+				&& draft.members().stream().allMatch(node -> NodeSetupSteps.missingPackages(draft, node).isEmpty());
 		for (StonithDevice registered : designed.fencing().devices().stream().filter(this::canAnswer).toList()) {
 			FenceDevice device = new FenceDevice(registered);
 			if (isLeftOut(device)) {

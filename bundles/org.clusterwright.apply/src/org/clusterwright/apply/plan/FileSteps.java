@@ -9,8 +9,8 @@ import java.util.function.Function;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -151,9 +151,9 @@ final class FileSteps {
 		Map<String, Boolean> wrong = new TreeMap<>();
 		boolean isLeft = draft.isSimulated() || draft.state().skips(Skip.PACKAGES);
 		for (String name : isLeft ? List.<String>of() : draft.members()) {
-			NodeState node = draft.node(name);
+			SurveyedNode node = draft.node(name);
 			// A new package enables its own units.
-			boolean getsPackages = !NodeSetup.missingPackages(draft, name).isEmpty();
+			boolean getsPackages = !NodeSetupSteps.missingPackages(draft, name).isEmpty();
 			List<BootServices.Service> services = draft.design().bootServices(name).stream()
 					.filter(service -> node.startsAtBoot(service.name()).map(on -> on != service.on().value())
 							.orElse(getsPackages)).toList();

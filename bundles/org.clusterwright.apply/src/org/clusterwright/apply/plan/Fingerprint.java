@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.files.Sha256;
 import org.clusterwright.model.cib.CibOwnership;
@@ -34,7 +34,7 @@ public record Fingerprint(Map<String, String> parts, String epoch, String ownNot
 
 	static Fingerprint of(ClusterState state, Optional<LiveCib> compared) {
 		Map<String, String> parts = new TreeMap<>();
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			parts.put("the machine behind the name " + node.name(), sum(node.fact("machine-id") + node.fact("uname")));
 			for (String path : node.paths()) {
 				// A checksum of a private file would let somebody guess the password in it.

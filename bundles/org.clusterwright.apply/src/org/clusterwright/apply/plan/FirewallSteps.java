@@ -14,8 +14,8 @@ import java.util.Set;
 
 import org.clusterwright.apply.act.ReloadFirewall;
 import org.clusterwright.apply.state.FirewallRules;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.PendingRestart;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -79,7 +79,7 @@ final class FirewallSteps {
 	}
 
 	/** After an interrupted change, a node may need the rules that it has loaded and those in its files. */
-	private static FirewallRules present(NodeState node) {
+	private static FirewallRules present(SurveyedNode node) {
 		List<String> texts = new ArrayList<>();
 		for (String path : node.paths().stream().filter(one -> FileKind.of(one) == FileKind.FIREWALL).toList()) {
 			node.activeFile(path).ifPresent(texts::add);
@@ -132,7 +132,7 @@ final class FirewallSteps {
 
 	/** Whether firewalld may have kept rules there. A written way back may begin at any step of its change. */
 	private boolean hasPolicy(String node) {
-		NodeState state = draft.node(node);
+		SurveyedNode state = draft.node(node);
 		if (released.contains(node) || state.file(FirewallRules.KEPT_POLICY).isPresent()) {
 			return !released.contains(node);
 		}

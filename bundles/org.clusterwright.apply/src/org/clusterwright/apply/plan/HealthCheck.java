@@ -18,11 +18,11 @@ import org.clusterwright.apply.guard.NodesAreOnline;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.text.WordList;
 
@@ -35,11 +35,11 @@ final class HealthCheck {
 
 	private final Draft draft;
 	private final LiveCib cib;
-	private final Membership membership;
-	private final Forecast forecast;
+	private final MembershipSteps membership;
+	private final PredictedCluster forecast;
 	private final StorageSteps storage;
 
-	HealthCheck(Draft draft, LiveCib cib, Membership membership, Forecast forecast, StorageSteps storage) {
+	HealthCheck(Draft draft, LiveCib cib, MembershipSteps membership, PredictedCluster forecast, StorageSteps storage) {
 		this.draft = draft;
 		this.cib = cib;
 		this.membership = membership;
@@ -124,7 +124,7 @@ final class HealthCheck {
 	 * when it reboots. Waiting does not end that.
 	 */
 	static boolean waitsForNodeThatIsOut(ClusterState state) {
-		List<NodeState> running = state.nodes().stream().filter(node -> node.runs("corosync")).toList();
+		List<SurveyedNode> running = state.nodes().stream().filter(node -> node.runs("corosync")).toList();
 		return state.nodes().stream().anyMatch(node -> node.hasMark(Marks.OUT) && !running.contains(node))
 				&& state.speaker().isPresent() && !running.isEmpty() && running.stream()
 						.allMatch(node -> node.quorum("Quorate").equals(Optional.of("No")));

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.bundle.export.BundleExport;
@@ -41,7 +41,7 @@ public final class IdentityCheck {
 		}
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			String name = node.name().value();
-			Optional<NodeState> state = draft.state().node(name);
+			Optional<SurveyedNode> state = draft.state().node(name);
 			if (draft.absentNodes().contains(name)) {
 				continue;
 			} else if (state.isEmpty()) {
@@ -56,7 +56,7 @@ public final class IdentityCheck {
 		}
 	}
 
-	private boolean mayUpgrade(NodeState state) {
+	private boolean mayUpgrade(SurveyedNode state) {
 		if (!draft.needsUpgrade(state.name())) {
 			return false;
 		}
@@ -71,7 +71,7 @@ public final class IdentityCheck {
 	}
 
 	/** If it is not, the draft is refused. During an upgrade, the design may be for either release. */
-	public boolean isRightMachine(EffectiveNode node, NodeState state) {
+	public boolean isRightMachine(EffectiveNode node, SurveyedNode state) {
 		String wanted = draft.cluster().stack().name().toString();
 		boolean isMixed = !draft.isSimulated() && (draft.needsUpgrade(state.name())
 				|| DebianUpgrade.leads(wanted, state.stack().orElse("")) && !draft.state().notUpgraded().isEmpty());
@@ -79,11 +79,11 @@ public final class IdentityCheck {
 	}
 
 	/** {@link NodeNaming} then judges its name, so that the other obstacles of the build are found with it. */
-	private boolean mayBeUnnamed(NodeState state) {
+	private boolean mayBeUnnamed(SurveyedNode state) {
 		return draft.design().software().hasCib() && draft.isNew(state);
 	}
 
-	private boolean checkName(EffectiveNode node, NodeState state) {
+	private boolean checkName(EffectiveNode node, SurveyedNode state) {
 		String uname = node.systemName().value();
 		if (!NodeNaming.hasName(node, state)) {
 			draft.refuse(RefusalCode.WRONG_MACHINE,
@@ -96,7 +96,7 @@ public final class IdentityCheck {
 		return true;
 	}
 
-	private boolean checkMachine(EffectiveNode node, NodeState state) {
+	private boolean checkMachine(EffectiveNode node, SurveyedNode state) {
 		if (state.isSimulated() != draft.isSimulated()) {
 			draft.refuse(RefusalCode.WRONG_MACHINE,
 					state.name() + " is a real machine, and other nodes are those of a practice cluster. "
@@ -116,7 +116,7 @@ public final class IdentityCheck {
 		return true;
 	}
 
-	private boolean checkStack(NodeState state) {
+	private boolean checkStack(SurveyedNode state) {
 		String wanted = draft.cluster().stack().name().toString();
 		if (!draft.cluster().stack().name().hasSystem() && !draft.isOffline() && !state.isSimulated()) {
 			return checkVersions(state);
@@ -142,7 +142,7 @@ public final class IdentityCheck {
 	}
 
 	/** Any system will do, if it has a cluster of the generation that the design states. */
-	private boolean checkVersions(NodeState state) {
+	private boolean checkVersions(SurveyedNode state) {
 		String answer = state.answer("versions").value().orElse("");
 		Optional<ClusterVersions> reported = ClusterVersions.pacemakerIn(answer).flatMap(pacemaker -> ClusterVersions
 				.corosyncIn(answer).map(corosync -> new ClusterVersions(pacemaker, corosync)));
@@ -172,7 +172,7 @@ public final class IdentityCheck {
 	}
 
 	/** If there is none, the draft is refused. */
-	private Optional<String> stackOf(NodeState state, String wanted) {
+	private Optional<String> stackOf(SurveyedNode state, String wanted) {
 		Optional<String> unknown = state.osRelease().whyUnknown().or(state.redhatRelease()::whyUnknown);
 		if (unknown.isPresent()) {
 			draft.refuse(RefusalCode.UNSEEN,
@@ -193,7 +193,7 @@ public final class IdentityCheck {
 		return stack;
 	}
 
-	private void checkCluster(NodeState state) {
+	private void checkCluster(SurveyedNode state) {
 		Optional<String> other = draft.clusterName(state).filter(name -> !name.equals(draft.design().name()));
 		if (other.isPresent()) {
 			draft.refuse(RefusalCode.WRONG_MACHINE,

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
@@ -21,7 +21,7 @@ record KnowledgeCheck(Draft draft) {
 	private static final Set<String> OF_FIREWALL = Set.of("firewall", "firewall-file");
 
 	void run() {
-		for (NodeState node : draft.state().nodes()) {
+		for (SurveyedNode node : draft.state().nodes()) {
 			node.unknowns().forEach((heading, reason) -> {
 				if (OF_FIREWALL.contains(heading)) {
 					draft.warn("The running firewall was not compared with its file: " + reason + ".");
@@ -49,7 +49,7 @@ record KnowledgeCheck(Draft draft) {
 						.anyMatch(node -> WholeTexts.of(cluster, Optional.of(node.design())).containsKey(file.path()));
 	}
 
-	private boolean isNeeded(NodeState node, String heading) {
+	private boolean isNeeded(SurveyedNode node, String heading) {
 		boolean plansSoftware = draft.design().software().hasUnits() && !draft.state().skips(Skip.PACKAGES);
 		return switch (heading) {
 			case "packages" -> plansSoftware && draft.design().manages(ManagedPart.PACKAGES);

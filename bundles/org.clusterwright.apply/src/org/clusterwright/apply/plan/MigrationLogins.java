@@ -15,9 +15,9 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.bundle.export.Manuals;
@@ -86,7 +86,7 @@ record MigrationLogins(Map<String, List<String>> names, List<String> added) impl
 	@Override
 	public void perform(Site site) throws IOException {
 		String lines = String.join("", Shells.inParallel(names.keySet(), node -> admit(site, node)).values());
-		new Commands.Quiet(Risk.NONE, List.copyOf(names.keySet()), APPEND + lines
+		new ShellActions.Quiet(Risk.NONE, List.copyOf(names.keySet()), APPEND + lines
 				+ "! command -v restorecon > /dev/null || restorecon -R /root/.ssh\nsync").perform(site);
 		Shells.inParallel(names.keySet(), node -> {
 			for (String other : names.keySet().stream().filter(name -> !name.equals(node)).toList()) {

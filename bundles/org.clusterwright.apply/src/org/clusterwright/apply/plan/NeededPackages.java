@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 
 /** Says which of a design's packages a node lacks, for a plan and for drift. */
 public final class NeededPackages {
@@ -18,14 +18,14 @@ public final class NeededPackages {
 	}
 
 	/** @param skipsSystem whether the build steps are left out */
-	public static List<String> lacking(Design design, NodeState node, boolean skipsSystem) {
+	public static List<String> lacking(Design design, SurveyedNode node, boolean skipsSystem) {
 		Set<String> installed = node.packages().ifKnown().orElse(Map.of()).keySet();
 		return design.packages().stream().filter(name -> !installed.contains(name))
 				.filter(name -> !name.equals(DRBD_POLICY) || !skipsSystem && !hasDrbdRules(design, node)).toList();
 	}
 
 	/** These steps also count as done where SELinux is disabled. */
-	private static boolean hasDrbdRules(Design design, NodeState node) {
+	private static boolean hasDrbdRules(Design design, SurveyedNode node) {
 		BuildState state = new BuildState(design.cluster(), List.of(node));
 		return STEPS_WITH_POLICY.stream().flatMap(id -> design.buildSteps().find(id).stream())
 				.allMatch(step -> state.hasAnswered(step, node.name()) && state.undone(step).isEmpty());

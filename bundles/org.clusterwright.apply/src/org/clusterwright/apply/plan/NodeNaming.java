@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.guard.NodeIsBlank;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepKind;
@@ -17,7 +17,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 record NodeNaming(Draft draft) {
 	private static final Pattern NO_NAME = Pattern.compile("localhost[46]?(\\..*)?|\\(none\\)");
 
-	static boolean hasName(EffectiveNode node, NodeState state) {
+	static boolean hasName(EffectiveNode node, SurveyedNode state) {
 		String name = node.systemName().value();
 		return List.of(name, name.split("\\.")[0], state.name()).contains(state.fact("uname"));
 	}

@@ -17,15 +17,15 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.status.readers.CrmMon;
 
 /** The steps of an apply for which the cluster stops: on one node at a time, or on all. */
-public record NodeOutages(Draft draft, Forecast forecast) {
+public record NodeOutages(Draft draft, PredictedCluster forecast) {
 	/** The members in the order that moves services least often. One that is out already comes first. */
 	public static List<String> leastBusyFirst(Draft draft) {
 		return draft.members().stream().sorted(Comparator

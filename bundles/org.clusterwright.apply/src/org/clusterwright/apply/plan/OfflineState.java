@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -30,12 +30,12 @@ public final class OfflineState {
 		return new ClusterState(names.stream().map(name -> node(earlier, later, name)).toList(), Map.of());
 	}
 
-	private static NodeState node(Design earlier, Design later, String name) {
+	private static SurveyedNode node(Design earlier, Design later, String name) {
 		Map<String, String> sections = new HashMap<>();
 		EffectiveCluster cluster = earlier.cluster();
 		Optional<EffectiveNode> old = earlier.node(name);
 		boolean hasDevice = old.isPresent() && earlier.software().hasCib()
-				&& CorosyncSettings.parse(earlier.text(name, CorosyncSettings.PATH)).hasQuorumDevice();
+				&& CmapSettings.parse(earlier.text(name, CmapSettings.PATH)).hasQuorumDevice();
 		sections.put("facts", "uname " + old.or(() -> later.node(name)).orElseThrow().systemName().value()
 				+ (hasDevice ? "\nqdevice-certificates yes" : "") + "\ntimezone "
 				+ old.flatMap(_ -> TimeZoneChange.wanted(cluster)).orElse(""));
@@ -67,7 +67,7 @@ public final class OfflineState {
 						.ifPresent(answer -> sections.put("sbd", answer));
 			}
 		}
-		return new NodeState(name, sections);
+		return new SurveyedNode(name, sections);
 	}
 
 	/** A new patch is shown whole. Where it opens with its settings, the program that follows is only noise. */

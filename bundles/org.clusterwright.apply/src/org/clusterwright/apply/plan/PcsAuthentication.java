@@ -6,8 +6,8 @@ import java.util.List;
 
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 
@@ -30,7 +30,8 @@ record PcsAuthentication(List<String> added, List<String> all, List<String> unam
 	@Override
 	public void perform(Site site) throws IOException {
 		String password = password();
-		new Commands.Quiet(Risk.NONE, added, "systemctl start pcsd\n" + Scripts.print("hacluster:" + password + "\n")
+		new ShellActions.Quiet(Risk.NONE, added, "systemctl start pcsd\n"
+				+ Scripts.print("hacluster:" + password + "\n")
 				+ " | chpasswd")
 				.perform(site);
 		// A node that is in the cluster already has the tokens of the others.

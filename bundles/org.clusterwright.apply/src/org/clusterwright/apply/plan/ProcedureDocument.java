@@ -419,7 +419,7 @@ public final class ProcedureDocument {
 					+ "run it again. What follows has the same steps for doing by hand.");
 		}
 		askIfUnwell("Before you begin");
-		if (packing.shipment().cargo().isPresent()) {
+		if (packing.shipment().collected().isPresent()) {
 			script.instead(() -> packing.check(out, onAll), SiteStep.of(Kind.ASK, Order.LOCAL, design.nodeNames(),
 					"sh check.sh").withText("Something is missing; see above. Go on only if the node gets it in "
 							+ "another way."));

@@ -14,11 +14,11 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -44,7 +44,7 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 	/** @param setUp the nodes that this plan sets up, which deletes any certificates with the sample cluster */
 	static void add(Draft draft, List<String> setUp) {
 		List<String> all = draft.nodes();
-		CorosyncSettings wanted = CorosyncSettings.parse(draft.design().text(all.getFirst(), CorosyncSettings.PATH));
+		CmapSettings wanted = CmapSettings.parse(draft.design().text(all.getFirst(), CmapSettings.PATH));
 		List<String> lacking = all.stream().filter(name -> draft.node(name).hasMark(MARK)
 				|| draft.node(name).fact("qdevice-certificates").isEmpty() || setUp.contains(name)).toList();
 		if (!wanted.hasQuorumDevice() || wanted.get("quorum.device.net.tls").equals("off") || lacking.isEmpty()) {
@@ -67,7 +67,7 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 	}
 
 	private static Action begin(List<String> nodes) {
-		return new Commands.Quiet(Risk.QUORUM, nodes, Marks.command(MARK) + "\n[ ! -e " + DATABASE
+		return new ShellActions.Quiet(Risk.QUORUM, nodes, Marks.command(MARK) + "\n[ ! -e " + DATABASE
 				+ " ] || mv -T --backup=numbered " + DATABASE + " " + DATABASE + ".old");
 	}
 

@@ -27,9 +27,9 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.config.ConfigElement;
@@ -42,11 +42,11 @@ final class ResourceSteps {
 
 	private final Draft draft;
 	private final LiveCib cib;
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final List<String> nodes;
 	private final String speaker;
 
-	ResourceSteps(Draft draft, LiveCib cib, Forecast forecast) {
+	ResourceSteps(Draft draft, LiveCib cib, PredictedCluster forecast) {
 		this.draft = draft;
 		this.cib = cib;
 		this.forecast = forecast;

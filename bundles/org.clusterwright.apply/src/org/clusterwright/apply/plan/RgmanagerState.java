@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.status.ServiceState;
 import org.clusterwright.status.readers.Clustat;
 
@@ -20,7 +20,7 @@ record RgmanagerState(Map<String, ServiceState> services, Set<String> frozen) {
 				Clustat.read(clustat).orElseThrow().frozen()));
 	}
 
-	static Optional<RgmanagerState> of(NodeState node) {
+	static Optional<RgmanagerState> of(SurveyedNode node) {
 		return node.answer("clustat").ifKnown().flatMap(RgmanagerState::read);
 	}
 

@@ -11,8 +11,8 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
@@ -52,8 +52,10 @@ record SameOutput(List<String> nodes, String test, String advice) implements Act
 	@Override
 	public void describe(DocumentBuilder out) {
 		out.script().instead(() -> {
-			out.text("This must print the same on each node. Otherwise: " + RichText.plain(Commands.forSite(advice)));
+			out.text("This must print the same on each node. Otherwise: "
+					+ RichText.plain(ShellActions.forSite(advice)));
 			out.run(Action.on(nodes), test);
-		}, SiteStep.of(SiteStep.Kind.COMPARE, SiteStep.Order.LOCAL, nodes, test).withText(Commands.forSite(advice)));
+		}, SiteStep.of(SiteStep.Kind.COMPARE, SiteStep.Order.LOCAL, nodes, test)
+				.withText(ShellActions.forSite(advice)));
 	}
 }

@@ -15,12 +15,12 @@ import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.catalog.ManagedPart;
@@ -42,7 +42,7 @@ import org.clusterwright.model.text.WordList;
  */
 final class SbdChange {
 	private final Draft draft;
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final SbdSettings wanted;
 	private final SbdComparison comparison;
 	private final Collection<SbdState> found;
@@ -50,7 +50,7 @@ final class SbdChange {
 	private final boolean changesFile;
 	private final boolean changesDisks;
 
-	SbdChange(Forecast forecast) {
+	SbdChange(PredictedCluster forecast) {
 		this.forecast = forecast;
 		draft = forecast.draft();
 		wanted = SbdSettings.of(draft.cluster());
@@ -259,7 +259,7 @@ final class SbdChange {
 		if (!longer.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.RESOURCES, "Have the cluster wait longer for SBD").show(CibDifference
 					.between(forecast.cib(), edit.apply(forecast.cib()), forecast.live().secrets()), LiveCib.PATH);
-			String speaker = draft.state().speaker().map(NodeState::name).orElse(draft.members().getFirst());
+			String speaker = draft.state().speaker().map(SurveyedNode::name).orElse(draft.members().getFirst());
 			step.causes(CibPush.add(forecast, step, speaker, edit, CibPush.setByHand(longer), List.of()));
 		}
 	}

@@ -46,7 +46,7 @@ final class SbdSteps {
 		}
 		devices.forEach(device -> step.add(sameDisk(draft.nodes(), device)));
 		step.run(Risk.FENCING, added, "systemctl enable sbd")
-				.require(added, "(" + test + ")", NodeSetup.runbook("SBD"));
+				.require(added, "(" + test + ")", NodeSetupSteps.runbook("SBD"));
 	}
 
 	static SameOutput sameDisk(List<String> nodes, String device) {

@@ -16,8 +16,8 @@ import org.clusterwright.apply.act.ServerReload;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.PendingRestart;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -39,7 +39,7 @@ final class ServerSteps {
 
 	ServerSteps(Draft draft) {
 		this.draft = draft;
-		monitor = draft.state().speaker().flatMap(NodeState::monitor);
+		monitor = draft.state().speaker().flatMap(SurveyedNode::monitor);
 		pending = PendingRestart.all(draft.design(), draft.state());
 	}
 

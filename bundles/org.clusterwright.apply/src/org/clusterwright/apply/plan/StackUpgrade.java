@@ -21,8 +21,8 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -65,7 +65,7 @@ public final class StackUpgrade {
 	}
 
 	/** After all other steps, which give the nodes that were upgraded by hand what they lack. */
-	void addSteps(Forecast forecast, FenceSteps fencing) throws IOException {
+	void addSteps(PredictedCluster forecast, FenceSteps fencing) throws IOException {
 		if (nodes.isEmpty()) {
 			return;
 		}
@@ -154,7 +154,8 @@ public final class StackUpgrade {
 				&& file.diff().lines().anyMatch(line -> line.matches("[-+](?!\\s*fence-peer\\s).*")));
 	}
 
-	private void addNode(String name, Forecast forecast, DebianUpgrade commands, List<String> agents, List<String> old)
+	private void addNode(String name, PredictedCluster forecast, DebianUpgrade commands, List<String> agents,
+			List<String> old)
 			throws IOException {
 		List<String> node = List.of(name);
 		if (draft.node(name).runs("corosync")) {

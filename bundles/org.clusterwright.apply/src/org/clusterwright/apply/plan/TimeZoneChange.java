@@ -3,7 +3,7 @@ package org.clusterwright.apply.plan;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
@@ -24,7 +24,7 @@ public final class TimeZoneChange {
 	}
 
 	/** Empty if the node's /etc/localtime is of no zone that it can name. */
-	public static String found(NodeState node) {
+	public static String found(SurveyedNode node) {
 		return node.fact("timezone");
 	}
 

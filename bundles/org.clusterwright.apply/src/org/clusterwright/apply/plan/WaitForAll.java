@@ -2,8 +2,8 @@ package org.clusterwright.apply.plan;
 
 import java.util.Optional;
 
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 
 /**
  * Whether one node's corosync waits for all nodes, and what a reload does to that. By votequorum_readconfig in
@@ -13,11 +13,11 @@ import org.clusterwright.apply.step.CorosyncSettings;
  * @param file        the settings that the node was last given
  * @param wasTwoNodes whether the change starts from two_node
  */
-record WaitForAll(NodeState node, CorosyncSettings file, CorosyncSettings wanted, boolean wasTwoNodes) {
+record WaitForAll(SurveyedNode node, CmapSettings file, CmapSettings wanted, boolean wasTwoNodes) {
 	static final String KEY = "quorum.wait_for_all";
 	static final String TWO_NODE = "quorum.two_node";
 
-	private static boolean isOn(CorosyncSettings settings) {
+	private static boolean isOn(CmapSettings settings) {
 		return !settings.get(settings.get(KEY).isEmpty() ? TWO_NODE : KEY).matches("0?");
 	}
 

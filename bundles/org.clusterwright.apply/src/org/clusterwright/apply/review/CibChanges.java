@@ -12,7 +12,7 @@ import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.review.ConfigurationOutline.Form;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.output.write.SecretSource;
 
@@ -54,9 +54,10 @@ final class CibChanges {
 	}
 
 	/** Empty if this side lacks the owner. */
-	private List<Outline> side(String owner, List<CibDifference> differences, Function<CibDifference, String> side) {
+	private List<ConfigurationOutline> side(String owner, List<CibDifference> differences, Function<CibDifference,
+			String> side) {
 		String tag = owner.split(" ")[0];
-		List<Outline> parts = new ArrayList<>();
+		List<ConfigurationOutline> parts = new ArrayList<>();
 		for (CibDifference difference : differences) {
 			String shown = side.apply(difference);
 			boolean isOwner = (difference.before() + difference.after()).startsWith("<" + tag + " ");
@@ -65,13 +66,13 @@ final class CibChanges {
 			}
 			if (shown.startsWith(MEMBERS)) {
 				Stream.of(shown.substring(MEMBERS.length()).split(", "))
-						.forEach(id -> parts.add(Outline.of(Form.MEMBER, id, List.of())));
+						.forEach(id -> parts.add(ConfigurationOutline.of(Form.MEMBER, id, List.of())));
 			} else {
 				CibElement.parse(shown.replaceFirst("/?>[^>]*$", "/>"))
 						.ifPresent(element -> parts.addAll(isOwner ? attributes(element) : List.of(read(element))));
 			}
 		}
-		return List.of(Outline.of(Form.ELEMENT, label(owner), parts));
+		return List.of(ConfigurationOutline.of(Form.ELEMENT, label(owner), parts));
 	}
 
 	private String label(String owner) {
@@ -81,15 +82,16 @@ final class CibChanges {
 				.map(service -> owner + " of " + service).orElse(SECTIONS.getOrDefault(owner, owner));
 	}
 
-	private static Outline read(CibElement element) {
+	private static ConfigurationOutline read(CibElement element) {
 		if (element.tag().equals("nvpair")) {
-			return Outline.value(element.get("name"), element.get("value").isEmpty() ? "\"\"" : element.get("value"));
+			return ConfigurationOutline.value(element.get("name"), element.get("value").isEmpty() ? "\"\""
+					: element.get("value"));
 		}
-		return Outline.of(Form.ELEMENT, (element.tag() + " " + element.id()).strip(), attributes(element));
+		return ConfigurationOutline.of(Form.ELEMENT, (element.tag() + " " + element.id()).strip(), attributes(element));
 	}
 
-	private static List<Outline> attributes(CibElement element) {
+	private static List<ConfigurationOutline> attributes(CibElement element) {
 		return element.attributes().entrySet().stream().filter(attribute -> !attribute.getKey().equals("id"))
-				.map(attribute -> Outline.value(attribute.getKey(), attribute.getValue())).toList();
+				.map(attribute -> ConfigurationOutline.value(attribute.getKey(), attribute.getValue())).toList();
 	}
 }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.review.ConfigurationOutline.Form;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.LiveCib;
@@ -60,51 +60,53 @@ final class DesignOutline {
 	}
 
 	/** Without the cluster's name and version. */
-	static List<Outline> of(ParsedDesign design) {
+	static List<ConfigurationOutline> of(ParsedDesign design) {
 		return without(design, Set.of());
 	}
 
 	/** Also without what either design leaves to the cluster. */
-	static List<Outline> of(Design own, Design other) {
+	static List<ConfigurationOutline> of(Design own, Design other) {
 		return without(own.parsed(), Stream.of(own, other)
 				.filter(_ -> own.software().hasCib() && other.software().hasCib())
 				.flatMap(either -> LiveCib.stateIn(own, either).stream())
 				.map(element -> element.origin().element()).collect(Collectors.toSet()));
 	}
 
-	private static List<Outline> without(ParsedDesign design, Set<EObject> skipped) {
+	private static List<ConfigurationOutline> without(ParsedDesign design, Set<EObject> skipped) {
 		DesignOutline reader = new DesignOutline(design, skipped);
-		return Outline.of(Form.SECTION, "", design.root().stream().flatMap(root -> root.getStatements().stream())
+		return ConfigurationOutline.of(Form.SECTION, "", design.root().stream()
+				.flatMap(root -> root.getStatements().stream())
 				.flatMap(reader::read).toList()).parts();
 	}
 
-	private Stream<Outline> read(EObject element) {
+	private Stream<ConfigurationOutline> read(EObject element) {
 		if (skipped.contains(element)) {
 			return Stream.empty();
 		}
 		return switch (element) {
 			// Any of its arguments may be a password.
 			case Setting setting when CheckCommand.KEY.equals(setting.getKey()) ->
-				Stream.of(new Outline(Form.TEXT, CheckCommand.KEY, text(setting, "values"), List.of()));
+				Stream.of(new ConfigurationOutline(Form.TEXT, CheckCommand.KEY, text(setting, "values"), List.of()));
 			case Setting setting -> value(setting.getKey(), setting).map(own -> own.withDefault(defaultOf(setting)));
 			case Option option -> value(option.getKey(), option);
 			case CibPair pair -> value(pair.getKey(), pair);
 			case ConfigEntry entry when entry.getStatements().isEmpty() -> value(entry.getKey(), entry);
-			case Raw raw -> Stream.of(new Outline(Form.TEXT, "raw " + raw.getPath()
+			case Raw raw -> Stream.of(new ConfigurationOutline(Form.TEXT, "raw " + raw.getPath()
 					+ (raw.getAnchor() == null ? "" : " at " + raw.getAnchor()), text(raw, "text"), List.of()));
 			case CibClause clause when label(clause).equals("params") && clause.getRules().isEmpty() ->
 				parts(clause).stream();
 			// A service is a list of resources, however deep they are nested.
-			case ServiceResource resource -> Stream.concat(Stream.of(Outline.of(Form.MEMBER, label(resource),
+			case ServiceResource resource ->
+					Stream.concat(Stream.of(ConfigurationOutline.of(Form.MEMBER, label(resource),
 					parts(resource).stream().filter(part -> part.form() != Form.MEMBER).toList())),
 					resource.getStatements().stream().filter(ServiceResource.class::isInstance).flatMap(this::read));
-			default -> Stream.of(Outline.of(form(element), label(element), parts(element)));
+			default -> Stream.of(ConfigurationOutline.of(form(element), label(element), parts(element)));
 		};
 	}
 
-	private Stream<Outline> value(String key, EObject parameter) {
+	private Stream<ConfigurationOutline> value(String key, EObject parameter) {
 		String text = text(parameter, "values");
-		return Stream.of(Outline.value(key, text.isEmpty() ? "yes" : text));
+		return Stream.of(ConfigurationOutline.value(key, text.isEmpty() ? "yes" : text));
 	}
 
 	/** Only for a vm. Other blocks may inherit a value, and the catalog's default would then mislead. */
@@ -143,9 +145,9 @@ final class DesignOutline {
 		};
 	}
 
-	private List<Outline> parts(EObject element) {
+	private List<ConfigurationOutline> parts(EObject element) {
 		String label = " " + label(element) + " ";
-		List<Outline> parts = new ArrayList<>();
+		List<ConfigurationOutline> parts = new ArrayList<>();
 		for (EStructuralFeature feature : element.eClass().getEAllStructuralFeatures()) {
 			String name = feature.getName();
 			if (!element.eIsSet(feature) || NESTING.contains(name) || name.equals("type")
@@ -155,7 +157,7 @@ final class DesignOutline {
 			}
 			String text = element.eGet(feature) instanceof Boolean ? "yes" : text(element, name);
 			if (!label.contains(" " + text + " ")) {
-				parts.add(Outline.value(name.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), text));
+				parts.add(ConfigurationOutline.value(name.replaceAll("[A-Z]", " $0").toLowerCase(Locale.ROOT), text));
 			}
 		}
 		element.eContents().stream().filter(child -> NESTING.contains(child.eContainingFeature().getName()))

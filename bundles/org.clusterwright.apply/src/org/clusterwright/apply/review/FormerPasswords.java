@@ -8,7 +8,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeSecrets;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.formats.NativeFile;
 
 /** Finds the passwords that the design's files have had before. A log that is given away may still quote them. */
@@ -19,7 +19,7 @@ public final class FormerPasswords {
 	/** Tells the mask of these shells. */
 	public static void learn(Shells shells, Design design, ClusterState state) throws IOException {
 		String functions = Scripts.resource(ChangedPasswords.class, "old-versions.sh");
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			for (NativeFile file : design.files(node.name())) {
 				if (!file.secrets().isEmpty() || file.isWithheld()) {
 					String path = Design.target(file);

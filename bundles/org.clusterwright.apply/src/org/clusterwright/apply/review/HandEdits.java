@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.review.ConfigurationOutline.Form;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
@@ -141,7 +141,7 @@ final class HandEdits {
 
 	private List<FileChange> editedFiles(List<Design> bases) {
 		return files().stream().filter(file -> {
-			NodeState node = draft.node(file.node());
+			SurveyedNode node = draft.node(file.node());
 			return !bases.isEmpty() && !node.isPending(file.path()) && !node.isFromBundle(file.path())
 					&& !isAsLastApplied(file, node, bases)
 					&& bases.stream().allMatch(base -> undoesEdit(file, node, base));
@@ -152,7 +152,7 @@ final class HandEdits {
 	 * The journal's design does not tell what an earlier release made of its firewall, nor the secrets in its files.
 	 * Such a file is no edit if it has not been written since the last apply looked at it.
 	 */
-	private boolean isAsLastApplied(FileChange file, NodeState node, List<Design> bases) {
+	private boolean isAsLastApplied(FileChange file, SurveyedNode node, List<Design> bases) {
 		if (file.kind() != FileKind.FIREWALL && bases.stream().flatMap(base -> base.file(file.node(), file.path())
 				.stream()).noneMatch(earlier -> StandIns.areIn(earlier.content().text()))) {
 			return false;
@@ -160,7 +160,7 @@ final class HandEdits {
 		return last.filter(entry -> node.isUnchangedSince(entry, file.path())).isPresent();
 	}
 
-	private boolean undoesEdit(FileChange file, NodeState node, Design base) {
+	private boolean undoesEdit(FileChange file, SurveyedNode node, Design base) {
 		Optional<NativeFile> earlier = base.file(file.node(), file.path());
 		String generated = base.text(file.node(), file.path());
 		if (earlier.isEmpty() || generated.equals(draft.design().text(file.node(), file.path()))) {
@@ -188,7 +188,7 @@ final class HandEdits {
 		if (file.kind() != FileKind.COROSYNC) {
 			return List.of(file + ": " + lines(file, "-") + OutlineDifference.ARROW + lines(file, "+"));
 		}
-		List<Outline> now = settings(file.before().get());
+		List<ConfigurationOutline> now = settings(file.before().get());
 		List<Change> changes = new ArrayList<>(OutlineDifference.between(now, settings(file.after().orElseThrow())));
 		for (Design base : bases) {
 			List<Change> edits = OutlineDifference.between(now, settings(base.text(file.node(), file.path())));
@@ -205,14 +205,14 @@ final class HandEdits {
 				: String.join(" | ", lines);
 	}
 
-	private static List<Outline> settings(String corosyncConf) {
-		List<Outline> sections = new ArrayList<>();
-		CorosyncSettings.parse(corosyncConf).values().forEach((path, value) -> {
+	private static List<ConfigurationOutline> settings(String corosyncConf) {
+		List<ConfigurationOutline> sections = new ArrayList<>();
+		CmapSettings.parse(corosyncConf).values().forEach((path, value) -> {
 			String key = path.substring(path.lastIndexOf('.') + 1);
 			boolean isSecret = key.equals("key") || Secrets.isPassword(key, value);
-			sections.add(Outline.of(Form.SECTION, path.replaceFirst("\\.?[^.]*$", "").replace('.', ' '),
-					List.of(Outline.value(key, isSecret ? CibSecrets.HIDDEN : value))));
+			sections.add(ConfigurationOutline.of(Form.SECTION, path.replaceFirst("\\.?[^.]*$", "").replace('.', ' '),
+					List.of(ConfigurationOutline.value(key, isSecret ? CibSecrets.HIDDEN : value))));
 		});
-		return Outline.of(Form.SECTION, "", sections).parts();
+		return ConfigurationOutline.of(Form.SECTION, "", sections).parts();
 	}
 }

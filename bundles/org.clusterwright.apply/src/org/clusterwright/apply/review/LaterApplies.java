@@ -33,12 +33,12 @@ final class LaterApplies {
 		int origin = origin(journal, design.textWithoutPasswords());
 		List<Undone> undone = new ArrayList<>();
 		List<Change> left = new ArrayList<>(changes);
-		Map<String, List<Outline>> outlines = new HashMap<>();
-		Function<Recorded, List<Outline>> outline = recorded -> outlines.computeIfAbsent(recorded.design(),
+		Map<String, List<ConfigurationOutline>> outlines = new HashMap<>();
+		Function<Recorded, List<ConfigurationOutline>> outline = recorded -> outlines.computeIfAbsent(recorded.design(),
 				text -> DesignOutline.of(language.parse(text)));
 		Optional<Recorded> current = journal.reversed().stream().filter(one -> one.entry().isComplete()).findFirst();
 		for (int i = journal.size() - 1; i > origin && !left.isEmpty(); i--) {
-			List<Outline> after = outline.apply(journal.get(i));
+			List<ConfigurationOutline> after = outline.apply(journal.get(i));
 			List<Change> made = OutlineDifference.between(outline.apply(journal.get(i - 1)), after);
 			List<Change> taken = left.stream().filter(change -> change.coversAny(made)).toList();
 			left.removeAll(taken);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibSecrets;
-import org.clusterwright.apply.review.Outline.Form;
+import org.clusterwright.apply.review.ConfigurationOutline.Form;
 
 /** Compares two outlines, and words what differs with the old and the new value. */
 final class OutlineDifference {
@@ -29,16 +29,16 @@ final class OutlineDifference {
 		this.changes = changes;
 	}
 
-	static List<Change> between(List<Outline> old, List<Outline> next) {
+	static List<Change> between(List<ConfigurationOutline> old, List<ConfigurationOutline> next) {
 		List<Change> changes = new ArrayList<>();
 		new OutlineDifference(List.of(), List.of(), changes).compare(old, next);
 		return changes;
 	}
 
-	private void compare(List<Outline> old, List<Outline> next) {
-		List<Outline> gone = new ArrayList<>(old);
-		Map<Outline, Outline> earlier = new IdentityHashMap<>();
-		match(gone, next, earlier, Outline::equals);
+	private void compare(List<ConfigurationOutline> old, List<ConfigurationOutline> next) {
+		List<ConfigurationOutline> gone = new ArrayList<>(old);
+		Map<ConfigurationOutline, ConfigurationOutline> earlier = new IdentityHashMap<>();
+		match(gone, next, earlier, ConfigurationOutline::equals);
 		match(gone, next, earlier, (one, other) -> one.label().equals(other.label()));
 		match(gone, next, earlier, (one, other) -> isSameKind(one, other) && one.parts().equals(other.parts())
 				&& !one.parts().isEmpty());
@@ -48,22 +48,24 @@ final class OutlineDifference {
 				&& next.stream().filter(part -> !earlier.containsKey(part) && isSameKind(part, one)).count() == 1);
 		next.stream().filter(part -> part.isElement() && !earlier.containsKey(part))
 				.forEach(part -> addWhole("add ", part, contents(part)));
-		gone.stream().filter(Outline::isElement).forEach(part -> addWhole("remove ", part, ""));
+		gone.stream().filter(ConfigurationOutline::isElement).forEach(part -> addWhole("remove ", part, ""));
 		next.stream().filter(part -> !part.isElement() || earlier.containsKey(part))
 				.forEach(part -> compare(earlier.getOrDefault(part, part.emptied()), part));
 		gone.stream().filter(part -> !part.isElement()).forEach(part -> compare(part, part.emptied()));
 		List<String> order = next.stream().filter(part -> part.form() == Form.MEMBER).map(earlier::get)
-				.filter(part -> part != null).map(Outline::label).toList();
-		compare(Outline.value("order", old.stream().map(Outline::label).filter(order::contains).distinct()
+				.filter(part -> part != null).map(ConfigurationOutline::label).toList();
+		compare(ConfigurationOutline.value("order", old.stream().map(ConfigurationOutline::label)
+				.filter(order::contains).distinct()
 				.collect(Collectors.joining(", "))),
-				Outline.value("order", order.stream().distinct().collect(Collectors.joining(", "))));
+				ConfigurationOutline.value("order", order.stream().distinct().collect(Collectors.joining(", "))));
 	}
 
 	/** Moves the old parts that have a counterpart from {@code gone} to {@code earlier}. */
-	private static void match(List<Outline> gone, List<Outline> next, Map<Outline, Outline> earlier,
-			BiPredicate<Outline, Outline> fits) {
-		for (Outline part : next) {
-			Optional<Outline> found = earlier.containsKey(part) ? Optional.empty() : gone.stream()
+	private static void match(List<ConfigurationOutline> gone, List<ConfigurationOutline> next,
+			Map<ConfigurationOutline, ConfigurationOutline> earlier,
+			BiPredicate<ConfigurationOutline, ConfigurationOutline> fits) {
+		for (ConfigurationOutline part : next) {
+			Optional<ConfigurationOutline> found = earlier.containsKey(part) ? Optional.empty() : gone.stream()
 					.filter(old -> old.isElement() == part.isElement() && fits.test(old, part)).findFirst();
 			found.ifPresent(old -> {
 				earlier.put(part, old);
@@ -72,11 +74,11 @@ final class OutlineDifference {
 		}
 	}
 
-	private static boolean isSameKind(Outline one, Outline other) {
+	private static boolean isSameKind(ConfigurationOutline one, ConfigurationOutline other) {
 		return one.isElement() && one.form() == other.form() && one.kind().equals(other.kind());
 	}
 
-	private void compare(Outline old, Outline next) {
+	private void compare(ConfigurationOutline old, ConfigurationOutline next) {
 		if (old.equals(next)) {
 			return;
 		}
@@ -90,7 +92,7 @@ final class OutlineDifference {
 		}
 	}
 
-	private static String values(Outline old, Outline next) {
+	private static String values(ConfigurationOutline old, ConfigurationOutline next) {
 		String before = old.value();
 		String after = next.value();
 		if (old.form() == Form.TEXT || next.form() == Form.TEXT || after.contains(CibDifference.CHANGED)) {
@@ -104,7 +106,7 @@ final class OutlineDifference {
 		return value.startsWith("secret ") || value.equals(CibSecrets.HIDDEN);
 	}
 
-	private static String shown(Outline part, boolean isHidden) {
+	private static String shown(ConfigurationOutline part, boolean isHidden) {
 		String value = part.value();
 		if (value.isEmpty() && !part.defaultValue().isEmpty()) {
 			return part.defaultValue() + DEFAULT;
@@ -113,7 +115,7 @@ final class OutlineDifference {
 	}
 
 	/** The words that both begin with are said once, and a prefix length that stays not at all. */
-	private static String renaming(Outline old, Outline next) {
+	private static String renaming(ConfigurationOutline old, ConfigurationOutline next) {
 		String before = old.label();
 		String after = next.label();
 		for (String word : before.split(" ")) {
@@ -127,14 +129,14 @@ final class OutlineDifference {
 		return before.substring(0, before.length() - cut) + ARROW + after.substring(0, after.length() - cut);
 	}
 
-	private static String contents(Outline element) {
+	private static String contents(ConfigurationOutline element) {
 		List<String> parts = element.parts().stream().filter(part -> part.form() != Form.SECTION)
 				.map(part -> part.label() + (part.form() == Form.VALUE ? " " + part.value() : "")).toList();
 		return parts.isEmpty() ? "" : parts.stream().limit(MOST_PARTS)
 				.collect(Collectors.joining(", ", " (", parts.size() > MOST_PARTS ? ", ...)" : ")"));
 	}
 
-	private void addWhole(String verb, Outline element, String contents) {
+	private void addWhole(String verb, ConfigurationOutline element, String contents) {
 		add(element, element, subject() + verb + element.label() + (newPath.size() > 1 ? " in " + within() : "")
 				+ contents);
 	}
@@ -152,11 +154,11 @@ final class OutlineDifference {
 		return String.join(" ", newPath.subList(1, newPath.size()));
 	}
 
-	private void add(Outline old, Outline next, String text) {
+	private void add(ConfigurationOutline old, ConfigurationOutline next, String text) {
 		changes.add(new Change(with(oldPath, old), with(newPath, next), text));
 	}
 
-	private static List<String> with(List<String> path, Outline part) {
+	private static List<String> with(List<String> path, ConfigurationOutline part) {
 		return Stream.concat(path.stream(), Stream.of(part.label())).toList();
 	}
 }

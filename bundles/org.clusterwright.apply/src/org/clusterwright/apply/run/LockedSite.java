@@ -67,7 +67,7 @@ final class LockedSite implements Site {
 	private volatile ClientLog clients = new ClientLog(ClientOptions.USUAL, false);
 	private volatile StepCheck allServices = StepCheck.NONE;
 
-	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, Progress progress, Preconditions checks) {
+	LockedSite(Shells shells, ClusterLock lock, Proposal proposal, ApplyProgress progress, Preconditions checks) {
 		this.checks = checks;
 		this.shells = shells;
 		this.lock = lock;

@@ -46,7 +46,7 @@ public final class PlanRun {
 	/** The plan that has read the nodes last. */
 	private Proposal latest;
 
-	public PlanRun(Shells shells, Proposal proposal, Progress progress, Planning planning, Preconditions checks) {
+	public PlanRun(Shells shells, Proposal proposal, ApplyProgress progress, Planning planning, Preconditions checks) {
 		this.proposal = proposal;
 		this.planning = planning;
 		latest = proposal;
@@ -68,10 +68,10 @@ public final class PlanRun {
 	 * @param check plans again under the lock, and refuses unless that agrees with what the user has seen
 	 * @throws Refusal if it does not start. Once it has, a failure is in the outcome.
 	 */
-	public Outcome run(Planning check) throws IOException {
+	public ApplyOutcome run(Planning check) throws IOException {
 		return steps.underLock(() -> {
 			begin(check.again().state());
-			Outcome outcome = steps.attempt(this::verify,
+			ApplyOutcome outcome = steps.attempt(this::verify,
 					Journal.writeApplied(proposal.design().textWithoutPasswords()));
 			return outcome.failure().isEmpty() && !latest.pendingRestarts().isEmpty() ? outcome.withRestartPending()
 					: outcome;

@@ -21,7 +21,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.JournalEntry;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
@@ -39,7 +39,7 @@ import org.clusterwright.model.text.WordList;
 public final class StepRun {
 	@FunctionalInterface
 	interface Work {
-		Outcome run() throws IOException;
+		ApplyOutcome run() throws IOException;
 	}
 
 	@FunctionalInterface
@@ -48,7 +48,7 @@ public final class StepRun {
 	}
 
 	private final Proposal proposal;
-	private final Progress progress;
+	private final ApplyProgress progress;
 	private final ClusterLock lock;
 	private final LockedSite site;
 	private final List<String> nodes;
@@ -57,12 +57,12 @@ public final class StepRun {
 	private boolean isHurried;
 	private List<ResourceChange> predicted;
 
-	public StepRun(Shells shells, Proposal proposal, Progress progress, Preconditions checks) {
+	public StepRun(Shells shells, Proposal proposal, ApplyProgress progress, Preconditions checks) {
 		this.proposal = proposal;
 		this.progress = progress;
 		lock = new ClusterLock(shells);
 		site = new LockedSite(shells, lock, proposal, progress, checks);
-		nodes = proposal.state().nodes().stream().map(NodeState::name).toList();
+		nodes = proposal.state().nodes().stream().map(SurveyedNode::name).toList();
 		predicted = proposal.plan().steps().stream().flatMap(step -> step.changes().stream()).toList();
 	}
 
@@ -90,7 +90,7 @@ public final class StepRun {
 	 * @param isUrgent whether it goes ahead while another holds the lock
 	 * @throws Refusal if it does not start. Once it has, a failure is in the outcome.
 	 */
-	public Outcome runJob(String words, String command, String title, List<String> without, boolean isUrgent)
+	public ApplyOutcome runJob(String words, String command, String title, List<String> without, boolean isUrgent)
 			throws IOException {
 		Work work = () -> {
 			JournalEntry first = entry(proposal.state().nextNumber(), title, words, without);
@@ -101,7 +101,7 @@ public final class StepRun {
 		return isUrgent && proposal.state().lock().isPresent() ? work.run() : underLock(work);
 	}
 
-	public Outcome runAction(String words, String title, Verification readBack) throws IOException {
+	public ApplyOutcome runAction(String words, String title, Verification readBack) throws IOException {
 		lock.giveWay(proposal.state().releasedLocks());
 		JournalEntry first = entry(proposal.state().nextNumber(), title, words, List.of());
 		begin(first, _ -> Journal.writeEntry(first));
@@ -116,7 +116,7 @@ public final class StepRun {
 		return site;
 	}
 
-	Outcome underLock(Work work) throws IOException {
+	ApplyOutcome underLock(Work work) throws IOException {
 		try {
 			lock.take(nodes, PlanRun.who(), now(), proposal.state().releasedLocks());
 			return work.run();
@@ -156,7 +156,7 @@ public final class StepRun {
 	}
 
 	/** @param whenComplete commands for every node, once all of the work is in place */
-	Outcome attempt(Verification verification, String whenComplete) {
+	ApplyOutcome attempt(Verification verification, String whenComplete) {
 		try {
 			List<Step> steps = proposal.plan().steps();
 			for (int i = 0; i < steps.size(); i++) {
@@ -176,7 +176,7 @@ public final class StepRun {
 			site.allServices().atEnd();
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
-			return new Outcome(entry, Optional.empty(), site.warnings(), false, Optional.empty(),
+			return new ApplyOutcome(entry, Optional.empty(), site.warnings(), false, Optional.empty(),
 					site.clients().results());
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
@@ -188,7 +188,7 @@ public final class StepRun {
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
-			return new Outcome(entry, Optional.of(site.withoutSecrets(message)),
+			return new ApplyOutcome(entry, Optional.of(site.withoutSecrets(message)),
 					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
 							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED),
 					site.clients().results());

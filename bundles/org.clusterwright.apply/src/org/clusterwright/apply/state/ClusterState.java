@@ -15,7 +15,7 @@ import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 
 /**
  * What all nodes answered.
@@ -24,13 +24,13 @@ import org.clusterwright.status.readers.Replica;
  * @param unreachable why a node has not answered, by its name
  * @param without     the nodes and fence devices that the work goes without
  */
-public record ClusterState(List<NodeState> nodes, Map<String, String> unreachable, List<String> without) {
+public record ClusterState(List<SurveyedNode> nodes, Map<String, String> unreachable, List<String> without) {
 	public ClusterState {
 		nodes = List.copyOf(nodes);
 		unreachable = Collections.unmodifiableMap(new LinkedHashMap<>(unreachable));
 	}
 
-	public ClusterState(List<NodeState> nodes, Map<String, String> unreachable) {
+	public ClusterState(List<SurveyedNode> nodes, Map<String, String> unreachable) {
 		this(nodes, unreachable, List.of());
 	}
 
@@ -40,12 +40,12 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 				Stream.concat(without.stream(), names.stream()).distinct().toList());
 	}
 
-	public Optional<NodeState> node(String name) {
+	public Optional<SurveyedNode> node(String name) {
 		return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
 	}
 
 	public boolean isSimulated() {
-		return nodes.stream().anyMatch(NodeState::isSimulated);
+		return nodes.stream().anyMatch(SurveyedNode::isSimulated);
 	}
 
 	public boolean skips(Skip skip) {
@@ -57,31 +57,32 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	}
 
 	/** Those whose Pacemaker can tell of the cluster. A blank machine's does not, once there is anything else. */
-	public Stream<NodeState> witnesses() {
-		boolean isAllBlank = nodes.stream().allMatch(NodeState::runsSampleCluster);
+	public Stream<SurveyedNode> witnesses() {
+		boolean isAllBlank = nodes.stream().allMatch(SurveyedNode::runsSampleCluster);
 		return nodes.stream().filter(node -> isAllBlank || !node.runsSampleCluster());
 	}
 
 	/** A node where Pacemaker answers, with quorum if there is one. */
-	public Optional<NodeState> speaker() {
+	public Optional<SurveyedNode> speaker() {
 		return witnesses().filter(node -> node.monitor().filter(ClusterMonitor::hasQuorum).isPresent()).findFirst()
 				.or(() -> witnesses().filter(node -> node.answer("cib").ifKnown().isPresent()).findFirst());
 	}
 
 	/** What crm_mon says on a node with quorum. Empty if there is none. */
 	public Optional<ClusterMonitor> quorateMonitor() {
-		return speaker().flatMap(NodeState::monitor).filter(ClusterMonitor::hasQuorum);
+		return speaker().flatMap(SurveyedNode::monitor).filter(ClusterMonitor::hasQuorum);
 	}
 
 	/** The copy of a promotable primitive on a node. Needs a node where Pacemaker answers. */
-	public Replica replica(String id, String uname) {
-		CrmMon report = speaker().flatMap(NodeState::monitor).orElseThrow().report();
-		Replica replica = Replica.of(report, id, uname, nodes.stream()
+	public DatabaseReplica replica(String id, String uname) {
+		CrmMon report = speaker().flatMap(SurveyedNode::monitor).orElseThrow().report();
+		DatabaseReplica replica = DatabaseReplica.of(report, id, uname, nodes.stream()
 				.flatMap(node -> node.answer("monitor").ifKnown().stream()).collect(Collectors.joining("\n")));
 		// A practice cluster's stand-in has no data.
-		if (replica.state() == Replica.State.NOT_CHECKED && speaker().orElseThrow().answer("stand-ins").ifKnown()
-				.filter(agents -> agents.lines().anyMatch(Replica.agent(report, id)::equals)).isPresent()) {
-			return Replica.CURRENT;
+		if (replica.state() == DatabaseReplica.State.NOT_CHECKED && speaker().orElseThrow().answer("stand-ins")
+				.ifKnown()
+				.filter(agents -> agents.lines().anyMatch(DatabaseReplica.agent(report, id)::equals)).isPresent()) {
+			return DatabaseReplica.CURRENT;
 		}
 		// Remote nodes and containers are never asked.
 		boolean isMember = report.node(uname).filter(node -> !node.isRemote()).isPresent();
@@ -148,7 +149,7 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 
 	private Optional<JournalEntry> last(String heading) throws Refusal {
 		List<JournalEntry> entries = new ArrayList<>();
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			JournalEntry.parse(node.answer(heading).ifKnown().orElse("")).ifPresent(entries::add);
 		}
 		return entries.stream().max(JournalEntry.PROGRESS);
@@ -162,7 +163,7 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** The text of the design that was last applied to its end, or that the nodes were built from. */
 	public Optional<String> appliedDesign() throws Refusal {
 		Optional<JournalEntry> last = lastEntry();
-		for (NodeState node : Stream.concat(speaker().stream(), nodes.stream()).toList()) {
+		for (SurveyedNode node : Stream.concat(speaker().stream(), nodes.stream()).toList()) {
 			if (JournalEntry.parse(node.section("entry")).equals(last) && !node.section("design").isBlank()) {
 				return Optional.of(node.section("design"));
 			}
@@ -173,6 +174,6 @@ public record ClusterState(List<NodeState> nodes, Map<String, String> unreachabl
 	/** The nodes that still have the old system, while others have been upgraded. */
 	public List<String> notUpgraded() {
 		return nodes.stream().filter(old -> nodes.stream().anyMatch(other -> DebianUpgrade
-				.leads(old.stack().orElse(""), other.stack().orElse("")))).map(NodeState::name).toList();
+				.leads(old.stack().orElse(""), other.stack().orElse("")))).map(SurveyedNode::name).toList();
 	}
 }

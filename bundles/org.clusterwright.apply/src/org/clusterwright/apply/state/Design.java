@@ -113,7 +113,7 @@ public final class Design {
 						.map(file -> inLayoutOf(state.node(tree.name()), file)).toList())).toList()));
 	}
 
-	private NativeFile inLayoutOf(Optional<NodeState> node, NativeFile file) {
+	private NativeFile inLayoutOf(Optional<SurveyedNode> node, NativeFile file) {
 		String path = target(file);
 		Optional<String> text = node.flatMap(known -> known.file(path))
 				.flatMap(own -> FileMeaning.edit(path, own, file.content().text()));

@@ -34,13 +34,13 @@ public record NodeSecrets(NodeMask mask) {
 	}
 
 	/** @param design says where the secrets are whose names do not give them away */
-	public void learn(Design design, List<NodeState> nodes) {
+	public void learn(Design design, List<SurveyedNode> nodes) {
 		// Most are the same on all nodes, and are read once.
 		Set<Found> files = new HashSet<>();
 		Set<String> cibs = new HashSet<>();
 		Set<String> designedCibs = new HashSet<>();
 		String cibPath = design.software().hasCib() ? design.cluster().stack().configuration().path() : "";
-		for (NodeState node : nodes) {
+		for (SurveyedNode node : nodes) {
 			Map<String, String> templates = new HashMap<>();
 			design.files(node.name()).stream().filter(file -> file.content().text().contains(Secrets.MARK))
 					.forEach(file -> templates.put(Design.target(file), file.content().text()));

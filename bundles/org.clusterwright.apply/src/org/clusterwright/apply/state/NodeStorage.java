@@ -90,7 +90,7 @@ public final class NodeStorage {
 		}
 	}
 
-	public static NodeStorage of(NodeState node) {
+	public static NodeStorage of(SurveyedNode node) {
 		Fact<String> answer = node.answer(SECTION);
 		NodeStorage storage = new NodeStorage(answer.ifKnown().orElse(""), node.lines("marks"));
 		answer.whyUnknown().ifPresent(storage.failures::add);

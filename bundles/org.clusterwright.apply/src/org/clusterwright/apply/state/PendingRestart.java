@@ -30,7 +30,7 @@ public record PendingRestart(String resource, String service, List<String> nodes
 	/** Those of the design's resources, by the nodes that have answered. */
 	public static List<PendingRestart> all(Design design, ClusterState state) {
 		Map<String, List<Line>> byResource = new TreeMap<>();
-		for (NodeState node : state.nodes()) {
+		for (SurveyedNode node : state.nodes()) {
 			for (String line : node.answer("restarts").ifKnown().orElse("").lines().toList()) {
 				String[] words = line.split(" ", 3);
 				if (words.length == 3) {

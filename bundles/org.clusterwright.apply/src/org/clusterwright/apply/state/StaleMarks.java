@@ -20,14 +20,14 @@ public final class StaleMarks {
 	private StaleMarks() {
 	}
 
-	static List<NodeState> setAside(List<NodeState> nodes) {
-		Optional<ClusterMonitor> monitor = new ClusterState(nodes, Map.of()).speaker().flatMap(NodeState::monitor)
+	static List<SurveyedNode> setAside(List<SurveyedNode> nodes) {
+		Optional<ClusterMonitor> monitor = new ClusterState(nodes, Map.of()).speaker().flatMap(SurveyedNode::monitor)
 				.filter(seen -> seen.hasQuorum() || !seen.activeOn(seen.online()).isEmpty());
 		return monitor.map(seen -> nodes.stream().map(node -> node.withStaleMarks(node.lines("marks").stream()
 				.filter(mark -> isRefuted(mark, node, seen.report())).toList())).toList()).orElse(nodes);
 	}
 
-	private static boolean isRefuted(String mark, NodeState node, CrmMon report) {
+	private static boolean isRefuted(String mark, SurveyedNode node, CrmMon report) {
 		List<String> working = report.nodes().stream()
 				.filter(one -> one.isOnline() && !one.isInStandby() && !one.isLeaving() && !one.isRemote())
 				.map(CrmMon.Node::id).toList();

@@ -31,9 +31,9 @@ import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.live.Place;
 import org.clusterwright.status.readers.CrmMon;
+import org.clusterwright.status.readers.DatabaseReplica;
 import org.clusterwright.status.readers.DrbdState;
 import org.clusterwright.status.readers.FeatureSet;
-import org.clusterwright.status.readers.Replica;
 
 /** Asks all nodes at once what they have. */
 public final class Survey {
@@ -83,7 +83,7 @@ public final class Survey {
 		Map<DesignNode, String> scripts = new LinkedHashMap<>();
 		nodes.forEach(node -> scripts.put(node, script(design, node.name(), extraPaths)));
 		Map<String, String> failures = new ConcurrentHashMap<>();
-		Map<DesignNode, Optional<NodeState>> answers = Shells.inParallel(nodes, node -> {
+		Map<DesignNode, Optional<SurveyedNode>> answers = Shells.inParallel(nodes, node -> {
 			try {
 				shells.add(node);
 				return Optional.of(ask(node.name(), sections, scripts.get(node)));
@@ -94,13 +94,13 @@ public final class Survey {
 			}
 			return Optional.empty();
 		});
-		List<NodeState> states = answers.values().stream().flatMap(Optional::stream).toList();
+		List<SurveyedNode> states = answers.values().stream().flatMap(Optional::stream).toList();
 		new NodeSecrets(shells.mask()).learn(design, states);
 		return new ClusterState(StaleMarks.setAside(states.stream().map(node -> node.masked(shells.mask())).toList()),
 				new TreeMap<>(failures));
 	}
 
-	private NodeState ask(String node, Sections sections, String script) throws IOException {
+	private SurveyedNode ask(String node, Sections sections, String script) throws IOException {
 		NodeShell shell = shells.unmasked(node);
 		try {
 			return read(node, sections, shell.run(sections.function() + script, Shells.QUERY, _ -> { }));
@@ -119,8 +119,8 @@ public final class Survey {
 		}
 	}
 
-	private NodeState read(String node, Sections sections, NodeShell.Result result) throws IOException {
-		NodeState state = NodeState.of(node, sections.facts(node, result.output()).orElseThrow(
+	private SurveyedNode read(String node, Sections sections, NodeShell.Result result) throws IOException {
+		SurveyedNode state = SurveyedNode.of(node, sections.facts(node, result.output()).orElseThrow(
 				() -> new IOException("its answer is incomplete: " + shells.mask().hide(result.errors().strip()))));
 		Optional<String> gap = BASICS.stream().flatMap(heading -> state.answer(heading).whyUnknown().stream())
 				.findFirst();
@@ -154,7 +154,7 @@ public final class Survey {
 				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
 				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
 				+ onRealNodes(software(design, node))
-				+ Replica.FUNCTIONS + "show_monitor() { found=$(limited " + CrmMon.COMMAND
+				+ DatabaseReplica.FUNCTIONS + "show_monitor() { found=$(limited " + CrmMon.COMMAND
 				+ ") && printf '%s\\n' \"$found\" && replica_states \"$found\"; }\n"
 				+ (cluster.stack().name().hasSystem() ? ""
 						: "ask versions limited sh -c " + quote(ClusterVersions.COMMAND) + "\n")

@@ -49,8 +49,8 @@ public record ChangePlan(String cluster, List<Step> steps, Map<String, RefusalCo
 				: steps.stream().filter(step -> step.kind() != StepKind.CHECK).map(Step::title).distinct().toList();
 	}
 
-	public Consequences consequences() {
-		return Consequences.of(steps);
+	public StepConsequences consequences() {
+		return StepConsequences.of(steps);
 	}
 
 	/** That real nodes would refuse what this practice cluster takes, with the first reason. It is shown first. */

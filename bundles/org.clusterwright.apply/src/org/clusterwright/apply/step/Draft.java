@@ -19,9 +19,9 @@ import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -40,11 +40,11 @@ public final class Draft {
 	 * @param isReadBack whether all steps of this change have just run
 	 * @param leftFiles  the paths whose files the services may go on without
 	 * @param isEstimate whether an offline plan stands for an apply, and not for a change without SSH
-	 * @param cargo      the folder from which the nodes get packages, images and files
+	 * @param collected      the folder from which the nodes get packages, images and files
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, boolean isEstimate,
-			Optional<Cargo> cargo) {
+			Optional<CollectedItems> collected) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
 			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty());
@@ -57,20 +57,20 @@ public final class Draft {
 
 		public Inputs asReadBack() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, isEstimate,
-					cargo);
+					collected);
 		}
 
 		public Inputs leavingFiles(List<String> paths) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, isEstimate,
-					cargo);
+					collected);
 		}
 
 		public Inputs asEstimate() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, true,
-					cargo);
+					collected);
 		}
 
-		public Inputs with(Optional<Cargo> folder) {
+		public Inputs with(Optional<CollectedItems> folder) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles,
 					isEstimate, folder);
 		}
@@ -124,8 +124,8 @@ public final class Draft {
 		return !inputs.isReadBack() && previous().filter(lacksIt).isPresent();
 	}
 
-	public Optional<Cargo> cargo() {
-		return inputs.cargo();
+	public Optional<CollectedItems> collected() {
+		return inputs.collected();
 	}
 
 	public ClusterState state() {
@@ -133,7 +133,7 @@ public final class Draft {
 	}
 
 	/** Of one of the {@link #nodes}; all of those have answered before steps are planned. */
-	public NodeState node(String name) {
+	public SurveyedNode node(String name) {
 		return state().node(name).orElseThrow();
 	}
 
@@ -218,7 +218,7 @@ public final class Draft {
 	}
 
 	/** Whether it is in no cluster yet. */
-	public boolean isNew(NodeState node) {
+	public boolean isNew(SurveyedNode node) {
 		return node.hasMark(Marks.NEW) || clusterName(node).isEmpty();
 	}
 
@@ -238,7 +238,7 @@ public final class Draft {
 	}
 
 	/** The name that the cluster has for a node, which may have left the design. */
-	public String uname(NodeState node) {
+	public String uname(SurveyedNode node) {
 		return design().node(node.name()).or(() -> previous().flatMap(old -> old.node(node.name())))
 				.filter(known -> isNew(node) || !known.systemName().value().equals(known.uname().value()))
 				.map(known -> known.uname().value()).orElseGet(() -> node.fact("uname"));
@@ -250,7 +250,7 @@ public final class Draft {
 	}
 
 	/** The cluster that a node's files put it in. Debian's package brings a sample file, which counts as none. */
-	public Optional<String> clusterName(NodeState node) {
+	public Optional<String> clusterName(SurveyedNode node) {
 		Optional<String> file = design().software().namingFiles().stream().flatMap(path -> node.file(path).stream())
 				.filter(text -> !DEBIANS_SAMPLE.matcher(text).find()).findFirst();
 		// A corosync.conf needs no cluster_name. If the design's has none either, only the nodes' names tell.
@@ -299,7 +299,7 @@ public final class Draft {
 	}
 
 	/** What each step so far does to the cluster. */
-	public List<List<Transition>> transitions() {
+	public List<List<StepTransition>> transitions() {
 		return steps.stream().map(StepBuilder::transitions).toList();
 	}
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.core.output.write.SecretSource;
@@ -57,12 +57,12 @@ public final class FileComparison {
 	}
 
 	/** Files on a file system that the node has not mounted are left out, and so are unreadable ones. */
-	public List<FileChange> of(NodeState node) {
+	public List<FileChange> of(SurveyedNode node) {
 		return of(node, false);
 	}
 
 	/** @param isNew whether the node is being set up. It then gets the bundle's very bytes, as verify.sh demands. */
-	List<FileChange> of(NodeState node, boolean isNew) {
+	List<FileChange> of(SurveyedNode node, boolean isNew) {
 		List<FileChange> changes = new ArrayList<>();
 		for (NativeFile file : design.files(node.name())) {
 			if (mountPoint(Design.target(file)).filter(point -> !node.lines("mounts").contains(point)).isEmpty()
@@ -89,7 +89,7 @@ public final class FileComparison {
 	 * Only a whole file that is still as a design had it is removed. One that a package brings is left, since its
 	 * program may not work without it.
 	 */
-	private boolean isLeftOver(NodeState node, String path) {
+	private boolean isLeftOver(SurveyedNode node, String path) {
 		if (path.matches("/etc/(hosts|hostname|fstab|network/interfaces|lvm/lvm\\.conf|(drbd|sysctl|multipath|nftables)"
 				+ "\\.conf|drbd\\.d/global_common\\.conf|sysconfig/(nfs|network|ip6?tables)|.*/pg_hba\\.conf)")) {
 			return false;
@@ -108,7 +108,7 @@ public final class FileComparison {
 				&& !(earlier.orElse(null) instanceof NativeFile.Patch);
 	}
 
-	private Optional<FileChange> compare(NodeState node, NativeFile file, boolean isNew) {
+	private Optional<FileChange> compare(SurveyedNode node, NativeFile file, boolean isNew) {
 		String path = Design.target(file);
 		if (!node.hasSeen(path)) {
 			return Optional.empty();
@@ -176,7 +176,7 @@ public final class FileComparison {
 	}
 
 	/** A server takes a placeholder for its password, which everybody then knows. So the file needs a value. */
-	private boolean hasPlaceholder(NodeState node, NativeFile file) {
+	private boolean hasPlaceholder(SurveyedNode node, NativeFile file) {
 		// Those in cluster.conf are only sent to fence devices.
 		boolean isClusterConf = !design.software().hasCib()
 				&& Design.target(file).equals(design.cluster().stack().configuration().path());
@@ -188,7 +188,7 @@ public final class FileComparison {
 	 * Whether somebody else has written the same settings in another way. If the file is the last design's, then it is
 	 * the user who has changed a comment or the like, and wants it on the nodes.
 	 */
-	private boolean isRespelled(NodeState node, NativeFile file, String text) {
+	private boolean isRespelled(SurveyedNode node, NativeFile file, String text) {
 		String path = Design.target(file);
 		return previous.filter(old -> old.text(node.name(), path).equals(text)).isEmpty()
 				&& file.secrets().stream().flatMap(name -> given.value(name).stream())
@@ -197,7 +197,7 @@ public final class FileComparison {
 	}
 
 	/** In a file that changes, a password is kept only if one line fits it alone, and is not another owner's. */
-	private List<String> doubtfulStandIns(NodeState node, NativeFile file, String wanted) {
+	private List<String> doubtfulStandIns(SurveyedNode node, NativeFile file, String wanted) {
 		String path = Design.target(file);
 		String earlier = previous.map(old -> old.text(node.name(), path)).orElse("");
 		List<String> patterns = secretLines(wanted).stream().distinct().toList();
@@ -276,7 +276,7 @@ public final class FileComparison {
 	}
 
 	/** Of a file that not everybody may read, an old line is shown only if the last design has it. */
-	private String diff(NodeState node, String path, String before, String after) {
+	private String diff(SurveyedNode node, String path, String before, String after) {
 		if (FileKind.of(path) == FileKind.CIB) {
 			return "@@ the node's copy of the design's CIB\n";
 		}

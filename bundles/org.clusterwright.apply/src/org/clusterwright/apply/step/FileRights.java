@@ -2,7 +2,7 @@ package org.clusterwright.apply.step;
 
 import java.util.Optional;
 
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.formats.NativeFile;
 
 /**
@@ -10,7 +10,7 @@ import org.clusterwright.formats.NativeFile;
  *
  * @param earlier the same file in the last design
  */
-record FileRights(NodeState node, NativeFile file, Optional<NativeFile> earlier) {
+record FileRights(SurveyedNode node, NativeFile file, Optional<NativeFile> earlier) {
 	private static final String ROOT = "root:root";
 	private static final int READ = 0444;
 	private static final int READ_BY_GROUP = 040;

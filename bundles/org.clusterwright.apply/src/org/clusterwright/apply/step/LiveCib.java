@@ -21,7 +21,7 @@ import org.clusterwright.apply.cib.MergeRules;
 import org.clusterwright.apply.cib.MergeRules.Purpose;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.model.catalog.ManagedPart;
@@ -224,7 +224,7 @@ public final class LiveCib {
 	/** The live CIB without what an interrupted apply has set in it. */
 	public CibElement withoutOwnHolds() {
 		CibElement cib = live;
-		for (NodeState node : draft.state().nodes()) {
+		for (SurveyedNode node : draft.state().nodes()) {
 			if (node.hasMark(Marks.STANDBY)) {
 				cib = CibEdits.withStandby(cib, draft.uname(node), false);
 			}

@@ -35,7 +35,7 @@ public final class Marks {
 
 	/** @param mark a file name */
 	public static Action set(List<String> nodes, String mark) {
-		return new Commands.Quiet(Risk.NONE, nodes, command(mark));
+		return new ShellActions.Quiet(Risk.NONE, nodes, command(mark));
 	}
 
 	/** The shell command that sets a mark. */
@@ -44,7 +44,7 @@ public final class Marks {
 	}
 
 	public static Action clear(List<String> nodes, String mark) {
-		return new Commands.Quiet(Risk.NONE, nodes, "rm -f " + path(mark));
+		return new ShellActions.Quiet(Risk.NONE, nodes, "rm -f " + path(mark));
 	}
 
 	/** The mark of a service that ran on the node before a reload that makes rgmanager disable it. */
@@ -53,7 +53,7 @@ public final class Marks {
 	}
 
 	public static Action clearRunning(List<String> nodes) {
-		return new Commands.Quiet(Risk.NONE, nodes, "rm -f " + path(RUNNING) + "*");
+		return new ShellActions.Quiet(Risk.NONE, nodes, "rm -f " + path(RUNNING) + "*");
 	}
 
 	/** As a shell word. */

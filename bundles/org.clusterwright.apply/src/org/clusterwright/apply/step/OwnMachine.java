@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.local.LocalMachine;
 
@@ -29,7 +29,7 @@ record OwnMachine(Draft draft) {
 	/** A node that is to be fenced is not asked, since it may hang. It is known only by its host name. */
 	private boolean isOwn(String node) {
 		LocalMachine machine = LocalMachine.current();
-		Optional<NodeState> state = draft.state().node(node);
+		Optional<SurveyedNode> state = draft.state().node(node);
 		if (state.isPresent()) {
 			return machine.runsOn(state.get().fact("boot-id"), state.get().fact("pid-namespace"));
 		}

@@ -20,7 +20,7 @@ public record RunTogether(Risk risk, Map<String, String> commands, Effect effect
 	@Override
 	public void perform(Site site) throws IOException {
 		Shells.inParallel(commands.keySet(), node -> {
-			new Commands.Run(risk, List.of(node), commands.get(node)).perform(site);
+			new ShellActions.Run(risk, List.of(node), commands.get(node)).perform(site);
 			return node;
 		});
 	}

@@ -28,7 +28,7 @@ import org.clusterwright.apply.cib.ResourceChange;
 public record Step(StepKind kind, String title, List<String> nodes, List<String> replicas, Effect effect,
 		List<String> services, List<ResourceChange> changes, boolean isOutage, boolean isUnpredicted, String diff,
 		Map<String, String> edits, List<DesignLine> lines, List<String> notes, List<String> irreversible,
-		List<Action> actions, Consequences consequences, String shortDiff, String crmDiff, Risk risk) {
+		List<Action> actions, StepConsequences consequences, String shortDiff, String crmDiff, Risk risk) {
 
 	/** @param number counts from 1 */
 	public record DesignLine(int number, String text) {
@@ -47,9 +47,9 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 		List<String> more = consequences.phrases(services);
 		List<String> phrases = new ArrayList<>();
 		if (effect == Effect.RESTARTS) {
-			Consequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
-			Consequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
-			Consequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
+			StepConsequences.add(phrases, "may restart", services.isEmpty() ? List.of("services") : List.of());
+			StepConsequences.add(phrases, "restarts", staying.stream().filter(name -> !onlyStops(name)).toList());
+			StepConsequences.add(phrases, "stops", staying.stream().filter(this::onlyStops).toList());
 			if (isUnpredicted && !services.isEmpty()) {
 				phrases.add("may restart other services");
 			}
@@ -57,7 +57,7 @@ public record Step(StepKind kind, String title, List<String> nodes, List<String>
 			phrases.add("formats blank space");
 		} else if (effect != Effect.NONE || more.isEmpty() && risk.gaps().isEmpty()) {
 			phrases.add(effect.words() + (isUnpredicted && services.isEmpty() ? "; services move" : ""));
-			Consequences.add(phrases, "interrupts", staying);
+			StepConsequences.add(phrases, "interrupts", staying);
 		}
 		phrases.addAll(more);
 		if (!risk.gaps().isEmpty()) {

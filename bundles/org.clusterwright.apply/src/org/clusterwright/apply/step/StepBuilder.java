@@ -55,7 +55,7 @@ public final class StepBuilder {
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final List<String> irreversible = new ArrayList<>();
 	private final List<Action> actions = new ArrayList<>();
-	private final List<Transition> transitions = new ArrayList<>();
+	private final List<StepTransition> transitions = new ArrayList<>();
 
 	StepBuilder(Draft draft, StepKind kind, String title) {
 		this.draft = draft;
@@ -71,12 +71,12 @@ public final class StepBuilder {
 	}
 
 	/** Says what the actions so far have done to the cluster. */
-	public StepBuilder leadsTo(Transition transition) {
+	public StepBuilder leadsTo(StepTransition transition) {
 		transitions.add(transition);
 		return this;
 	}
 
-	List<Transition> transitions() {
+	List<StepTransition> transitions() {
 		return List.copyOf(transitions);
 	}
 
@@ -132,22 +132,23 @@ public final class StepBuilder {
 
 	/** Runs commands that make a daemon or the kernel take new settings. */
 	public StepBuilder reload(Risk risk, List<String> nodes, String... commands) {
-		return nodes.isEmpty() ? this : add(new Commands.Run(risk, nodes, String.join("\n", commands), Effect.RELOAD));
+		return nodes.isEmpty() ? this
+				: add(new ShellActions.Run(risk, nodes, String.join("\n", commands), Effect.RELOAD));
 	}
 
-	/** See {@link Commands.Run}. */
+	/** See {@link ShellActions.Run}. */
 	public StepBuilder run(Risk risk, List<String> nodes, String... commands) {
-		return nodes.isEmpty() ? this : add(new Commands.Run(risk, nodes, String.join("\n", commands)));
+		return nodes.isEmpty() ? this : add(new ShellActions.Run(risk, nodes, String.join("\n", commands)));
 	}
 
-	/** See {@link Commands.Await}. */
+	/** See {@link ShellActions.Await}. */
 	public StepBuilder await(List<String> nodes, String test, String what, Duration patience) {
-		return nodes.isEmpty() ? this : add(new Commands.Await(nodes, test, what, patience));
+		return nodes.isEmpty() ? this : add(new ShellActions.Await(nodes, test, what, patience));
 	}
 
-	/** See {@link Commands.Require}. */
+	/** See {@link ShellActions.Require}. */
 	public StepBuilder require(List<String> nodes, String test, String advice) {
-		return nodes.isEmpty() ? this : add(new Commands.Require(nodes, test, advice));
+		return nodes.isEmpty() ? this : add(new ShellActions.Require(nodes, test, advice));
 	}
 
 	/**
@@ -161,7 +162,7 @@ public final class StepBuilder {
 
 	/** The same for files whose diffs an earlier step has shown. */
 	public StepBuilder installAgain(List<FileChange> files, String... options) {
-		files.forEach(file -> leadsTo(new Transition.Written(file.node(), file.path(), file.after())));
+		files.forEach(file -> leadsTo(new StepTransition.Written(file.node(), file.path(), file.after())));
 		return files.isEmpty() ? this : add(new Install(files, draft.installOptions(options)));
 	}
 
@@ -171,13 +172,13 @@ public final class StepBuilder {
 		all.addAll(lines);
 		run(Risk.NONE, List.of(file.node()), all.stream()
 				.map(line -> "echo " + ShellQuote.single(line) + " >> " + file.path()).toArray(String[]::new));
-		return leadsTo(new Transition.Written(file.node(), file.path(),
+		return leadsTo(new StepTransition.Written(file.node(), file.path(),
 				file.after().map(text -> text + String.join("\n", all) + "\n")));
 	}
 
 	/** Notes on the nodes that these files are in effect now. */
 	public StepBuilder activated(List<FileChange> files) {
-		files.forEach(file -> leadsTo(new Transition.InEffect(file.node(), file.kind())));
+		files.forEach(file -> leadsTo(new StepTransition.InEffect(file.node(), file.kind())));
 		return files.isEmpty() ? this : add(new Install.Activated(files));
 	}
 
@@ -286,7 +287,7 @@ public final class StepBuilder {
 
 	public StepBuilder reboots(Collection<String> nodes) {
 		rebooted.addAll(nodes);
-		return leadsTo(new Transition.Rebooted(List.copyOf(nodes)));
+		return leadsTo(new StepTransition.Rebooted(List.copyOf(nodes)));
 	}
 
 	/** For a change whose effect on the services cannot be predicted. */
@@ -351,7 +352,7 @@ public final class StepBuilder {
 				isOutage || effect == Effect.FULL_STOP, isUnpredicted, diff.toString(),
 				Collections.unmodifiableMap(edits), lines.stream().limit(MOST_LINES).toList(), List.copyOf(notes),
 				List.copyOf(irreversible), List.copyOf(actions),
-				new Consequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
+				new StepConsequences(List.copyOf(deletedServices), List.copyOf(deletedParts), List.copyOf(started),
 						List.copyOf(promoted), List.copyOf(rebooted), List.copyOf(lasting), List.copyOf(redefined),
 						List.copyOf(overwritten), formatsBlankSpace),
 				shortDiff.toString(), crmDiff.toString(), total);

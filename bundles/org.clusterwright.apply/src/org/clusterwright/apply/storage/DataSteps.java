@@ -14,7 +14,7 @@ import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
@@ -22,7 +22,7 @@ import org.clusterwright.model.text.WordList;
 /** Takes the services' files and disks along when their storage changes. */
 final class DataSteps {
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	private final LeftFiles left;
 	private final FirstFiles firstFiles;
@@ -36,7 +36,7 @@ final class DataSteps {
 	 *
 	 * @param site empty where the storage is not planned
 	 */
-	DataSteps(Forecast forecast, Optional<StorageSite> site) throws IOException {
+	DataSteps(PredictedCluster forecast, Optional<StorageSite> site) throws IOException {
 		this.forecast = forecast;
 		draft = forecast.draft();
 		left = new LeftFiles(draft);

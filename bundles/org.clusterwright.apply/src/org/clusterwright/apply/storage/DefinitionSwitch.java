@@ -8,8 +8,8 @@ import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Install;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
@@ -23,7 +23,7 @@ import org.clusterwright.model.text.WordList;
  */
 final class DefinitionSwitch {
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	private final List<DiskUser> guests = new ArrayList<>();
 	private final List<FileChange> files = new ArrayList<>();
@@ -32,7 +32,7 @@ final class DefinitionSwitch {
 	/** Until then, a failure has nothing to undo, and needs no node for that. */
 	private volatile boolean mayBeInstalled;
 
-	DefinitionSwitch(Forecast forecast) {
+	DefinitionSwitch(PredictedCluster forecast) {
 		this.forecast = forecast;
 		draft = forecast.draft();
 	}

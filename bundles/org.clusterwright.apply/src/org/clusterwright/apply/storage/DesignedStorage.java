@@ -127,11 +127,11 @@ final class DesignedStorage {
 	private void drbd(ReplicatedResource resource) {
 		String name = resource.name().value();
 		lines.add("resource " + name);
-		DrbdSettings.CONNECTION_OPTIONS.keySet().forEach(option -> old.replication().option(resource, "net", option)
+		DrbdIdentity.CONNECTION_OPTIONS.keySet().forEach(option -> old.replication().option(resource, "net", option)
 				.ifPresent(value -> lines.add(words("connection-option", option, value.value()))));
 		for (ReplicaHost host : resource.hosts()) {
 			lines.add("host " + host.name().value());
-			DrbdSettings.of(resource, host).forEach((key, value) -> lines.addAll(key.equals("address")
+			DrbdIdentity.of(resource, host).forEach((key, value) -> lines.addAll(key.equals("address")
 					? List.of("address " + value)
 					: List.of("volume " + key.split(" ")[0], key.split(" ")[1] + " " + value)));
 		}

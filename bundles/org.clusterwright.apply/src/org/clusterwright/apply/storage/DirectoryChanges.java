@@ -6,12 +6,12 @@ import java.util.Optional;
 
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.data.DataPlace.Kind;
 
 /** Refuses to give a server another directory for its data, unless that is there already or there is none to lose. */
-record DirectoryChanges(Forecast forecast, LeftFiles left, ServicePaths before, ServicePaths after) {
+record DirectoryChanges(PredictedCluster forecast, LeftFiles left, ServicePaths before, ServicePaths after) {
 
 	private enum Content {
 		DATA, NOTHING, UNSEEN

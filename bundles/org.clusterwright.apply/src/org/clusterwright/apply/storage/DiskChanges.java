@@ -11,7 +11,7 @@ import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.DiskComparison.Replacement;
 import org.clusterwright.model.data.DataPlace;
@@ -25,7 +25,7 @@ import org.clusterwright.model.effective.EffectiveGuest;
  */
 final class DiskChanges {
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	private final LeftFiles left;
 	private final ServicePaths before;
@@ -35,7 +35,8 @@ final class DiskChanges {
 	private final DefinitionSwitch definitions;
 	private final List<DiskTransfer> transfers = new ArrayList<>();
 
-	DiskChanges(Forecast forecast, boolean plansStorage, LeftFiles left, ServicePaths before, ServicePaths after) {
+	DiskChanges(PredictedCluster forecast, boolean plansStorage, LeftFiles left, ServicePaths before,
+			ServicePaths after) {
 		this.forecast = forecast;
 		this.plansStorage = plansStorage;
 		this.left = left;

@@ -11,7 +11,7 @@ import org.clusterwright.apply.act.CopyFiles;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.effective.AgentNeeds;
@@ -22,13 +22,13 @@ final class DiskUser {
 
 	static final String GUEST_AGENT = "VirtualDomain";
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final CibElement primitive;
 	private final String title;
 	private final String node;
 
 	/** @param title begins a sentence */
-	DiskUser(Forecast forecast, CibElement primitive, String title) {
+	DiskUser(PredictedCluster forecast, CibElement primitive, String title) {
 		this.forecast = forecast;
 		this.primitive = primitive;
 		this.title = title;

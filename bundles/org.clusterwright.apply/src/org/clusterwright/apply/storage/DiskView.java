@@ -10,14 +10,14 @@ import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.formats.setup.CopyDiskStep;
 
 /** What a node knows of a disk, and of the device that it is to be copied to. */
 record DiskView(String source, List<String> facts) {
 
 	/** Refuses the plan if the node does not tell. */
-	static DiskView ask(Forecast forecast, String node, String source, String target) throws IOException {
+	static DiskView ask(PredictedCluster forecast, String node, String source, String target) throws IOException {
 		if (forecast.draft().isOffline()) {
 			return new DiskView(source, List.of());
 		}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.guard.AwaitSync;
-import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.model.effective.DrbdSums;
@@ -89,7 +89,7 @@ record DrbdGrowth(StorageSite site, ReplicatedResource resource) {
 		site.changes().add("Grow the DRBD resource " + title + " to " + ShellLines.size(bytes), Kind.GROW,
 				resource.name().origin(), List.of(primary().orElseThrow()), _ -> List.of("drbdadm resize " + name));
 		List<String> nodes = DrbdLayer.nodes(resource).stream().map(StorageSite::name).toList();
-		site.changes().add("Check the new size of " + title, resource.name().origin(), new Commands.Await(nodes,
+		site.changes().add("Check the new size of " + title, resource.name().origin(), new ShellActions.Await(nodes,
 				"[ \"$(cat /sys/block/drbd" + volume.minor().value() + "/size)\" -ge "
 						+ least(bytes) / DiskSearch.SECTOR + " ]",
 				title + " has its new size", Duration.ofMinutes(2)));

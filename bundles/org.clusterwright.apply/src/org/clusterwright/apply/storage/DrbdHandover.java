@@ -19,8 +19,8 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.guard.DrbdCopies;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 
@@ -36,13 +36,13 @@ final class DrbdHandover {
 	private record Promotion(String id, String agent, String role, String node) {
 	}
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	/** By the name of the DRBD resource. */
 	private final Map<String, Promotion> promotions = new LinkedHashMap<>();
 
 	/** @param copyNodes by a service's resource in the design, the node that fills its new file system */
-	DrbdHandover(Forecast forecast, Map<String, String> copyNodes) {
+	DrbdHandover(PredictedCluster forecast, Map<String, String> copyNodes) {
 		this.forecast = forecast;
 		draft = forecast.draft();
 		if (!forecast.isPossible() || !forecast.ownProperties().isEmpty() || !draft.newNodes().isEmpty()

@@ -53,7 +53,7 @@ final class DrbdLayer {
 			if (refill(resource)) {
 				continue;
 			}
-			if (new DrbdSettings(site, resource).compare()) {
+			if (new DrbdIdentity(site, resource).compare()) {
 				adjust(resource, changedFiles);
 			}
 			if (CopyDisk.of(resource).stream().anyMatch(this::hasMetadata)) {
@@ -118,7 +118,7 @@ final class DrbdLayer {
 		if (lost.isEmpty() || !site.managed().hasDrbd(resource.name().value())) {
 			return false;
 		}
-		new DrbdSettings(site, resource).compare();
+		new DrbdIdentity(site, resource).compare();
 		for (EffectiveNode node : lost) {
 			new DrbdRefill(site, draft, resource, node, lost).plan(withoutMetadata(resource, node));
 		}
@@ -132,7 +132,7 @@ final class DrbdLayer {
 			return;
 		}
 		site.moves().add(move);
-		new DrbdSettings(site, resource).compare();
+		new DrbdIdentity(site, resource).compare();
 		for (ReplicaHost host : move.coming()) {
 			String own = marks.isMovingTo(resource, host.node()) ? NodeStorage.DRBD : "";
 			resource.volumes().stream().flatMap(volume -> volume.on(host.node()).stream())

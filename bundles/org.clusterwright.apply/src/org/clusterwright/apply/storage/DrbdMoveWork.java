@@ -8,10 +8,10 @@ import java.util.List;
 
 import org.clusterwright.apply.act.AttachCopy;
 import org.clusterwright.apply.guard.AwaitSync;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -86,7 +86,8 @@ record DrbdMoveWork(StorageSite site, DrbdMove move) {
 			return;
 		}
 		List<String> nodes = DrbdMove.names(move.resource().hosts());
-		site.changes().add("Check that " + coming + " is connected to " + move.name(), origin, new Commands.Await(nodes,
+		site.changes()
+				.add("Check that " + coming + " is connected to " + move.name(), origin, new ShellActions.Await(nodes,
 				"peers=$(" + events() + " | grep '^exists connection ') && ! echo \"$peers\" "
 						+ "| grep -v ' connection:Connected'", move.name() + " is connected", PATIENCE));
 		site.changes().add("Copy the data of " + move.name() + " to " + coming, origin,

@@ -14,8 +14,8 @@ import org.clusterwright.apply.act.MountStorage;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.DiskCommands;
@@ -300,7 +300,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 				+ "which takes a password from you. Then apply again.";
 		// pg_basebackup leaves a backup_label, which the server renames when it starts.
 		site.changes().add("Have PostgreSQL's replication for " + name + " set up", service.name().origin(),
-				new Commands.Require(nodes.stream().skip(1).map(StorageSite::name).toList(),
+				new ShellActions.Require(nodes.stream().skip(1).map(StorageSite::name).toList(),
 						"[ -s ~postgres/.pgpass ] && ls " + quote(pgdata) + "/backup_label* >/dev/null", advice));
 	}
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.runbook.ServiceDisk;
@@ -22,14 +22,14 @@ import org.clusterwright.model.text.WordList;
 /** Finds the node that has the files for a new service's file system, as a single server that becomes a cluster has. */
 final class FirstFiles {
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	private final LeftFiles left;
 	private final Map<String, String> nodes = new HashMap<>();
 	private final Set<String> leftPoints = new HashSet<>();
 	private final List<String> points = new ArrayList<>();
 
-	FirstFiles(Forecast forecast, LeftFiles left) {
+	FirstFiles(PredictedCluster forecast, LeftFiles left) {
 		this.forecast = forecast;
 		this.left = left;
 		draft = forecast.draft();

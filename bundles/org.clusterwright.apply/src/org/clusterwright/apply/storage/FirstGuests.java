@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.clusterwright.apply.act.CibCommand;
 import org.clusterwright.apply.act.MountStorage;
 import org.clusterwright.apply.state.NodeStorage;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.ServiceData;
@@ -140,7 +140,7 @@ final class FirstGuests {
 			advice += "That takes the node on which " + store.point() + " is mounted. ";
 		}
 		site.changes().add("Have the system of the guest " + name(guest) + " installed", guest.name().origin(),
-				new Commands.Require(nodes.stream().map(StorageSite::name).toList(), test,
+				new ShellActions.Require(nodes.stream().map(StorageSite::name).toList(), test,
 						advice + "When that has ended, apply again."));
 	}
 

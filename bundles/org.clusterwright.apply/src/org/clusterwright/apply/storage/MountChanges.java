@@ -17,7 +17,7 @@ import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.model.text.WordList;
 
@@ -41,7 +41,7 @@ final class MountChanges {
 	record LivePath(String node, Filling filling, Optional<FileTransfer> transfer) {
 	}
 
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final Draft draft;
 	private final LeftFiles left;
 	private final List<CibMount> old;
@@ -55,7 +55,7 @@ final class MountChanges {
 	private final ServicePaths after;
 
 	/** @param site empty where the storage is not planned */
-	MountChanges(Forecast forecast, Optional<StorageSite> site, LeftFiles left, ServicePaths before,
+	MountChanges(PredictedCluster forecast, Optional<StorageSite> site, LeftFiles left, ServicePaths before,
 			ServicePaths after) {
 		this.forecast = forecast;
 		this.left = left;

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Sections;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.stack.PafDatabase;
 import org.clusterwright.model.text.VisibleText;
 
@@ -30,7 +30,7 @@ record PafCopy(String node, List<String> lines) {
 	}
 
 	/** Never absent: a node without a database says so. */
-	static Fact<PafCopy> of(NodeState node, PafDatabase database) {
+	static Fact<PafCopy> of(SurveyedNode node, PafDatabase database) {
 		Fact<String> answer = node.answer(heading(database));
 		if (answer.isUnknown()) {
 			return new Fact.Unknown<>(answer.whyUnknown().orElseThrow());

@@ -12,7 +12,7 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.formats.setup.CopyFilesStep;
 
 /**
@@ -34,7 +34,7 @@ record PathView(boolean hasEntries, boolean hasFiles, long bytes, long freeBytes
 	 *
 	 * @param device the one for {@link #isSameDevice}; may be empty
 	 */
-	static PathView ask(Forecast forecast, String node, String point, String device) throws IOException {
+	static PathView ask(PredictedCluster forecast, String node, String point, String device) throws IOException {
 		if (forecast.draft().isOffline()) {
 			return UNSEEN;
 		}

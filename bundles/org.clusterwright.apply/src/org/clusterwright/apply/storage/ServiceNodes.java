@@ -8,11 +8,11 @@ import java.util.Optional;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.step.Draft;
-import org.clusterwright.apply.step.Forecast;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.model.constraints.Scores;
 
 /** Where resources are, after the steps so far. A procedure cannot ask, and has its reader use the first node. */
-record ServiceNodes(Forecast forecast) {
+record ServiceNodes(PredictedCluster forecast) {
 
 	/** Those on which any of these primitives is active. */
 	List<String> running(List<String> ids) {

@@ -24,8 +24,8 @@ import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.step.StepBuilder;
@@ -96,7 +96,7 @@ public final class StorageSteps {
 	}
 
 	/** Asks the nodes about the paths whose storage changes. */
-	public void findMountChanges(Forecast forecast) throws IOException {
+	public void findMountChanges(PredictedCluster forecast) throws IOException {
 		data = Optional.of(new DataSteps(forecast, site.filter(_ -> draft.design().manages(ManagedPart.STORAGE))));
 	}
 

@@ -34,7 +34,7 @@ final class LogDigest {
 	private static final int LONGEST_LINE = 1000;
 	private static final String SKIPPED = "…";
 
-	private final SecretMask mask;
+	private final SupportMask mask;
 	private final long since;
 	private final long until;
 	private final LogEvidence evidence;
@@ -48,7 +48,7 @@ final class LogDigest {
 	private boolean hasSkipped;
 
 	/** The times are those of {@link LogLine#time}. */
-	LogDigest(long since, long until, SecretMask mask) {
+	LogDigest(long since, long until, SupportMask mask) {
 		this.mask = mask;
 		this.since = since;
 		this.until = until;
@@ -119,7 +119,7 @@ final class LogDigest {
 						+ VisibleText.of(line.bytes(), host, end);
 	}
 
-	EvidenceSet dossier(Optional<Configuration> configuration) {
+	EvidenceSet evidenceSet(Optional<Configuration> configuration) {
 		return new EvidenceSet(evidence, configuration, since, until);
 	}
 

@@ -11,11 +11,11 @@ import org.clusterwright.core.document.RichText;
 /** Writes a document from plain texts: none is read as markup, and each is masked. */
 final class MaskedPage {
 	private final DocumentBuilder out = new DocumentBuilder();
-	private final SecretMask mask;
+	private final SupportMask mask;
 	private final Optional<FreeTexts> free;
 
 	/** @param free empty if comments and descriptions are shown */
-	MaskedPage(SecretMask mask, Optional<FreeTexts> free) {
+	MaskedPage(SupportMask mask, Optional<FreeTexts> free) {
 		this.mask = mask;
 		this.free = free;
 	}

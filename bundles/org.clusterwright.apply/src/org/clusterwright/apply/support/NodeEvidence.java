@@ -20,12 +20,12 @@ import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.review.FormerPasswords;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileComparison;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.support.Evidence.ConfigFile;
-import org.clusterwright.apply.support.Evidence.Part;
+import org.clusterwright.apply.support.SupportData.ConfigFile;
+import org.clusterwright.apply.support.SupportData.Part;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
@@ -45,12 +45,12 @@ import org.clusterwright.status.readiness.ClusterReadiness;
 final class NodeEvidence {
 	private static final Duration STATUS_PATIENCE = Duration.ofSeconds(15);
 
-	private final Evidence evidence;
+	private final SupportData evidence;
 	private final SupportCase.Access access;
 	private final Map<String, HostLink> reached = new LinkedHashMap<>();
 	private final Map<String, String> unreached = new ConcurrentHashMap<>();
 
-	NodeEvidence(Evidence evidence, SupportCase.Access access) {
+	NodeEvidence(SupportData evidence, SupportCase.Access access) {
 		this.evidence = evidence;
 		this.access = access;
 	}
@@ -172,21 +172,21 @@ final class NodeEvidence {
 		Optional<CibElement> cib = state.cib();
 		if (cib.isPresent()) {
 			String owner = state.speaker().map(node -> node.name()).orElse("disk, since Pacemaker does not answer");
-			evidence.live.add(new ConfigFile("CIB", owner, CibText.withoutStatus(cib.get().xml())));
+			evidence.live.add(new ConfigFile("CIB", owner, CibExcerpt.withoutStatus(cib.get().xml())));
 		} else if (design.software().hasCib()) {
 			evidence.missing("no node has a CIB that can be read", Part.LIVE);
 		}
 		state.nodes().forEach(node -> {
 			// A node that was away may still have older passwords, and its log with it.
 			Stream.of("cib", "stored-cib").flatMap(heading -> node.answer(heading).ifKnown().stream())
-					.map(CibText::withoutStatus).forEach(evidence.mask::learn);
+					.map(CibExcerpt::withoutStatus).forEach(evidence.mask::learn);
 			node.unknowns().values().forEach(reason -> evidence.missing(reason, Part.LIVE));
 			node.paths().forEach(path -> evidence.live.add(file(node, path, design)));
 		});
 	}
 
 	/** Only the design tells where an application's file has a password without a name before it. */
-	private static ConfigFile file(NodeState node, String path, Design design) {
+	private static ConfigFile file(SurveyedNode node, String path, Design design) {
 		boolean isPrivate = node.mode(path).filter(mode -> (mode & 04) == 0).isPresent();
 		boolean isLeftOver = FileComparison.isOwnPath(path) && design.file(node.name(), path).isEmpty();
 		String text = node.file(path).orElseThrow();

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.clusterwright.apply.support.Evidence.ConfigFile;
-import org.clusterwright.apply.support.Evidence.Part;
+import org.clusterwright.apply.support.SupportData.ConfigFile;
+import org.clusterwright.apply.support.SupportData.Part;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.formats.imports.FoundFile;
@@ -28,9 +28,9 @@ final class SavedEvidence {
 	private static final Pattern OTHER_TEXT = Pattern.compile(".*\\.(txt|log|out)");
 	private static final String NOT_ASKED = "the nodes were not asked, since the page was made from saved files";
 
-	private final Evidence evidence;
+	private final SupportData evidence;
 
-	SavedEvidence(Evidence evidence) {
+	SavedEvidence(SupportData evidence) {
 		this.evidence = evidence;
 	}
 
@@ -93,7 +93,7 @@ final class SavedEvidence {
 		if (file.problem().isPresent()) {
 			evidence.missing(file.name() + ": " + file.problem().get(), Part.LIVE);
 		} else if (!file.text().isBlank()) {
-			evidence.live.add(new ConfigFile(file.fileName(), file.name(), CibText.withoutStatus(file.text())));
+			evidence.live.add(new ConfigFile(file.fileName(), file.name(), CibExcerpt.withoutStatus(file.text())));
 		}
 	}
 

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
-import org.clusterwright.apply.support.Evidence.ConfigFile;
-import org.clusterwright.apply.support.Evidence.Part;
+import org.clusterwright.apply.support.SupportData.ConfigFile;
+import org.clusterwright.apply.support.SupportData.Part;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativeFile;
@@ -70,7 +70,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 	}
 
 	public Page ofNodes(Access access) throws InterruptedIOException {
-		Evidence evidence = readDesign(access.hasDesign());
+		SupportData evidence = readDesign(access.hasDesign());
 		if (evidence.cluster.filter(cluster -> !cluster.nodes().isEmpty()).isPresent()) {
 			long now = LogMoment.of(Instant.now());
 			long until = period.end(now);
@@ -84,14 +84,14 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 
 	/** Asks no node. */
 	public Page ofFiles(List<Path> sources) throws InterruptedIOException {
-		Evidence evidence = readDesign(true);
+		SupportData evidence = readDesign(true);
 		progress.accept("Reading the saved files");
 		new SavedEvidence(evidence).collect(sources, period);
 		return page(evidence, "saved files");
 	}
 
-	private Evidence readDesign(boolean hasDesign) throws InterruptedIOException {
-		Evidence evidence = new Evidence();
+	private SupportData readDesign(boolean hasDesign) throws InterruptedIOException {
+		SupportData evidence = new SupportData();
 		evidence.hasDesign = hasDesign;
 		if (design.isEmpty()) {
 			evidence.missing("no design was given", Part.DESIGN, Part.GENERATED);
@@ -115,18 +115,18 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 	}
 
 	/** As in {@code logs}, the verdicts name the settings of the design, or else those of a CIB. */
-	private void judge(Evidence evidence, LogDigest logs) {
+	private void judge(SupportData evidence, LogDigest logs) {
 		Optional<Configuration> settings = evidence.design
 				.flatMap(d -> Configuration.ofDesign("design", d.parsed().text(), d.cluster()))
 				.or(() -> evidence.live.stream().filter(file -> file.text().contains("<cib"))
 						.flatMap(file -> Configuration.ofCib(file.path(), file.text()).stream()).findFirst());
-		EvidenceSet dossier = logs.dossier(settings);
-		evidence.savedStatus.forEach(dossier::addStatus);
-		evidence.status.ifPresent(dossier::addStatus);
-		evidence.diagnosis = dossier.judge(Map.of());
+		EvidenceSet evidenceSet = logs.evidenceSet(settings);
+		evidence.savedStatus.forEach(evidenceSet::addStatus);
+		evidence.status.ifPresent(evidenceSet::addStatus);
+		evidence.diagnosis = evidenceSet.judge(Map.of());
 	}
 
-	private Page page(Evidence evidence, String source) throws InterruptedIOException {
+	private Page page(SupportData evidence, String source) throws InterruptedIOException {
 		progress.accept("Writing the page");
 		evidence.attempt(() -> evidence.logs.ifPresent(logs -> judge(evidence, logs)), Part.LOGS);
 		// Generated files come first: they tell which parameters are given a secret.

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.apply.drift.Drift;
-import org.clusterwright.apply.support.Evidence.ConfigFile;
-import org.clusterwright.apply.support.Evidence.Gap;
-import org.clusterwright.apply.support.Evidence.Part;
+import org.clusterwright.apply.support.SupportData.ConfigFile;
+import org.clusterwright.apply.support.SupportData.Gap;
+import org.clusterwright.apply.support.SupportData.Part;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Code;
@@ -21,7 +21,7 @@ import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.secrets.PasswordFinder;
 import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.StatusTable;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.logs.LogClocks;
 import org.clusterwright.status.logs.LogEvent;
 import org.clusterwright.status.logs.LogExtent;
@@ -38,13 +38,13 @@ final class SupportPage {
 	private static final Set<Code> ABOUT_PASSWORDS = Set.of(Code.LITERAL_PASSWORD, Code.DRBD_SECRET_LITERAL);
 	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx");
 
-	private final Evidence evidence;
+	private final SupportData evidence;
 	private final MaskedPage out;
 	private final OwnTexts own;
 	private final Optional<FreeTexts> free;
 	private final boolean withOwnFiles;
 
-	SupportPage(Evidence evidence, boolean withOwnFiles) {
+	SupportPage(SupportData evidence, boolean withOwnFiles) {
 		this.evidence = evidence;
 		this.withOwnFiles = withOwnFiles;
 		own = new OwnTexts(evidence.parsed.map(ParsedDesign::text).orElse(""));
@@ -54,7 +54,7 @@ final class SupportPage {
 
 	/** @param source where it was collected, to follow "from" */
 	Document document(String source) {
-		List<Verdict> verdicts = evidence.diagnosis.verdicts();
+		List<IncidentVerdict> verdicts = evidence.diagnosis.verdicts();
 		overview(verdicts);
 		chapter("Verdicts", Part.LOGS);
 		evidence.logs.ifPresent(logs -> verdicts(logs, verdicts));
@@ -85,7 +85,7 @@ final class SupportPage {
 				"Collected by Clusterwright from " + source + " at " + TIME.format(ZonedDateTime.now()));
 	}
 
-	private void overview(List<Verdict> verdicts) {
+	private void overview(List<IncidentVerdict> verdicts) {
 		if (!verdicts.isEmpty()) {
 			out.labeled(verdicts.size() == 1 ? "Incident:" : "Last of " + verdicts.size() + " incidents:",
 					verdicts.getLast().heading());
@@ -107,12 +107,12 @@ final class SupportPage {
 				.forEach(why -> out.warn("Missing: " + why));
 	}
 
-	private void verdicts(LogDigest logs, List<Verdict> verdicts) {
+	private void verdicts(LogDigest logs, List<IncidentVerdict> verdicts) {
 		evidence.diagnosis.standing().forEach(out::text);
 		if (verdicts.isEmpty() && !logs.extents().isEmpty()) {
 			out.text("No incident was recognized in the lines that were read. There may still have been one.");
 		}
-		for (Verdict verdict : last(verdicts, MOST_VERDICTS, "verdicts")) {
+		for (IncidentVerdict verdict : last(verdicts, MOST_VERDICTS, "verdicts")) {
 			out.section(verdict.heading());
 			out.labeled("Cause:", verdict.cause());
 			out.quote(verdict.lines());

@@ -17,7 +17,7 @@ import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.OpenPort;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileKind;
-import org.clusterwright.apply.step.Transition;
+import org.clusterwright.apply.step.StepTransition;
 
 /**
  * Checks the state after each step of a plan, and after a reboot of any one node at that point. What fails before the
@@ -58,17 +58,17 @@ public final class PlanWalk {
 		return new PlanWalk(draft, live).follow(draft.transitions()).stream().findFirst();
 	}
 
-	private Set<String> follow(List<List<Transition>> steps) {
+	private Set<String> follow(List<List<StepTransition>> steps) {
 		// An interrupted change may have stopped the resources, which must not hide what they have always lacked.
 		Set<String> inherent = new HashSet<>(faults(true));
 		Map<String, FirewallRules> first = firewalls();
-		long loadsLeft = steps.stream().flatMap(List::stream).filter(Transition.Loaded.class::isInstance).count();
+		long loadsLeft = steps.stream().flatMap(List::stream).filter(StepTransition.Loaded.class::isInstance).count();
 		boolean loads = loadsLeft > 0;
 		Set<String> between = new LinkedHashSet<>();
 		List<Firewalls> serving = new ArrayList<>();
-		for (List<Transition> step : steps.stream().filter(one -> !one.isEmpty()).toList()) {
+		for (List<StepTransition> step : steps.stream().filter(one -> !one.isEmpty()).toList()) {
 			step.forEach(this::apply);
-			loadsLeft -= step.stream().filter(Transition.Loaded.class::isInstance).count();
+			loadsLeft -= step.stream().filter(StepTransition.Loaded.class::isInstance).count();
 			between.addAll(faults(!needs.stopsAll()));
 			if (!needs.stopsAll()) {
 				serving.add(new Firewalls(firewalls(), loads && loadsLeft == 0));
@@ -77,7 +77,7 @@ public final class PlanWalk {
 		Map<String, FirewallRules> last = firewalls();
 		if (!between.isEmpty()) {
 			// Once every node has read all its files, the cluster is as a first build would leave it.
-			apply(new Transition.Rebooted(List.copyOf(nodes.keySet())));
+			apply(new StepTransition.Rebooted(List.copyOf(nodes.keySet())));
 			inherent.addAll(faults(true));
 		}
 		for (Firewalls state : serving) {
@@ -91,9 +91,9 @@ public final class PlanWalk {
 		return between;
 	}
 
-	private void apply(Transition transition) {
+	private void apply(StepTransition transition) {
 		switch (transition) {
-			case Transition.Written(String node, String path, Optional<String> text) -> {
+			case StepTransition.Written(String node, String path, Optional<String> text) -> {
 				each(List.of(node)).forEach(one -> one.write(path, text));
 				if (OF_CONNECTIONS.contains(FileKind.of(path))) {
 					// corosync has looked its names up already.
@@ -101,17 +101,17 @@ public final class PlanWalk {
 							.add(FileKind.of(path) == FileKind.HOSTS ? FileKind.COROSYNC : FileKind.of(path));
 				}
 			}
-			case Transition.InEffect(String node, FileKind kind) -> {
+			case StepTransition.InEffect(String node, FileKind kind) -> {
 				each(List.of(node)).forEach(one -> one.read(kind));
 				unread.getOrDefault(node, new HashSet<>()).remove(kind);
 			}
-			case Transition.Rebooted(List<String> names) -> {
+			case StepTransition.Rebooted(List<String> names) -> {
 				each(names).forEach(WalkedNode::boot);
 				unread.keySet().removeAll(names);
 			}
-			case Transition.Left(List<String> names) -> each(names).forEach(one -> one.setMember(false));
-			case Transition.Joined(List<String> names) -> each(names).forEach(one -> one.setMember(true));
-			case Transition.Loaded(CibElement cib) -> needs = new ResourceNeeds(cib);
+			case StepTransition.Left(List<String> names) -> each(names).forEach(one -> one.setMember(false));
+			case StepTransition.Joined(List<String> names) -> each(names).forEach(one -> one.setMember(true));
+			case StepTransition.Loaded(CibElement cib) -> needs = new ResourceNeeds(cib);
 		}
 	}
 

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.HostsFile;
-import org.clusterwright.apply.state.NodeState;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.formats.NativeFile;
@@ -45,7 +45,7 @@ final class WalkedNode {
 	private Optional<FirewallRules> firewall;
 	private HostsFile hosts;
 	private Map<String, List<DrbdEnd>> drbd;
-	private CorosyncSettings corosync;
+	private CmapSettings corosync;
 	private HostsFile corosyncHosts;
 	private boolean isMember;
 
@@ -55,7 +55,7 @@ final class WalkedNode {
 		external = new ArrayList<>(externalSubnets(draft.cluster()));
 		draft.previous().ifPresent(old -> external.addAll(externalSubnets(old.cluster())));
 		disk = new EnumMap<>(FileKind.class);
-		NodeState state = draft.node(name);
+		SurveyedNode state = draft.node(name);
 		state.paths().forEach(path -> put(path, state.activeFile(path)));
 		boot();
 		firstNetwork = network;
@@ -106,7 +106,7 @@ final class WalkedNode {
 					.map(found -> new FirewallRules(found.values()));
 			case HOSTS -> hosts = HostsFile.parse(files(kind).getOrDefault(HostsFile.PATH, ""));
 			case COROSYNC -> {
-				corosync = CorosyncSettings.parse(files(kind).getOrDefault(CorosyncSettings.PATH, ""));
+				corosync = CmapSettings.parse(files(kind).getOrDefault(CmapSettings.PATH, ""));
 				corosyncHosts = hosts;
 			}
 			default -> {
@@ -154,7 +154,7 @@ final class WalkedNode {
 		return hosts;
 	}
 
-	CorosyncSettings corosync() {
+	CmapSettings corosync() {
 		return corosync;
 	}
 

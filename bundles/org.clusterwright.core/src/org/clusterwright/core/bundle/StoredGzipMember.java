@@ -6,7 +6,9 @@ import java.util.zip.CRC32;
 
 import org.apache.commons.io.EndianUtils;
 
-/** A gzip member without compression. JZlib's checksum alone would take three times as long as the rest of an export. */
+/**
+ * A gzip member without compression. JZlib's checksum alone would take three times as long as the rest of an export.
+ */
 final class StoredGzipMember extends OutputStream {
 	/** The most that a stored block holds; see RFC 1951, 3.2.4. */
 	static final int BLOCK = 0xffff;

@@ -72,7 +72,7 @@ public final class ConstraintScene {
 		return draw(cluster, options, cards(cluster, options), Integer.MAX_VALUE, Singles.BELOW);
 	}
 
-	/** That of {@link #of}, then lower and wider ones, for {@link Room#choose}. */
+	/** That of {@link #of}, then lower and wider ones, for {@link DiagramSpace#choose}. */
 	public static List<Scene> arrangements(EffectiveCluster cluster, DiagramOptions options) {
 		List<ConstraintCard> cards = cards(cluster, options);
 		List<Scene> scenes = new ArrayList<>(List.of(draw(cluster, options, cards, Integer.MAX_VALUE, Singles.BELOW)));

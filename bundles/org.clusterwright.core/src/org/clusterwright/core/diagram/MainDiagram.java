@@ -20,7 +20,9 @@ public final class MainDiagram {
 				|| !NetworkMount.all(cluster).isEmpty();
 	}
 
-	/** The arrangements of the main diagram for {@link Room#choose}, without notes; none if there are no nodes. */
+	/**
+	 * The arrangements of the main diagram for {@link DiagramSpace#choose}, without notes; none if there are no nodes.
+	 */
 	public static List<Scene> arrangements(EffectiveCluster cluster) {
 		if (cluster.nodes().isEmpty() || !isStorage(cluster)) {
 			return ofNetwork(cluster);

@@ -49,7 +49,7 @@ public final class NetworkScene {
 		return new NetworkScene(new NetworkParts(cluster, options)).build();
 	}
 
-	/** The diagram on the grid, then smaller arrangements of it for {@link Room#choose}. */
+	/** The diagram on the grid, then smaller arrangements of it for {@link DiagramSpace#choose}. */
 	public static List<Scene> arrangements(EffectiveCluster cluster, DiagramOptions options) {
 		NetworkParts parts = new NetworkParts(cluster, options);
 		return Stream.concat(Stream.of(new NetworkScene(parts).build()), CompactNetwork.all(parts).stream()).toList();

@@ -25,9 +25,6 @@ final class StorageAppendix {
 	/** The grid columns of a strip, unless its labels need more. */
 	private static final int STRIP = 44;
 	private static final int LINE = 64;
-	/** Beside the nodes it is this much larger, so that it can be read when the whole diagram is zoomed out. */
-	private static final double ENLARGED = 1.7;
-	private static final int APART = 48;
 
 	/** A part of a strip; {@code bytes} is 0 if unknown. */
 	record Cell(Labeled box, long bytes) {

@@ -71,7 +71,7 @@ public final class CibText {
 	public CibText(List<FoundFile> texts, List<FoundFile> others, boolean takesSettings) {
 		TextCib cib = new TextCib(remarks, takesSettings);
 		nodes = new ClusterNodes(cib, others);
-		Script script = new Script(cib, nodes);
+		CommandText script = new CommandText(cib, nodes);
 		int firstLine = 0;
 		for (FoundFile file : texts) {
 			byFirstLine.put(firstLine, file);
@@ -93,7 +93,7 @@ public final class CibText {
 	private void markGaps(TextCib cib, String[] lines, int firstLine) {
 		for (int i = 0; i < lines.length; i++) {
 			Optional<String> why = remarks.whyLeftOut(firstLine + i);
-			if (why.isPresent() && Script.mayConfigure(lines[i], why.get())) {
+			if (why.isPresent() && CommandText.mayConfigure(lines[i], why.get())) {
 				remarks.markGap();
 				if (OF_COROSYNC.matcher(lines[i]).find()) {
 					cib.corosync().markGap();

@@ -28,7 +28,7 @@ final class CrmAttributes {
 	}
 
 	/** Reads {@code [$id=ID] [SCORE:] [rule ...] NAME=VALUE...} into a new set. */
-	static Element set(String tag, Words words) {
+	static Element set(String tag, CommandWords words) {
 		Element set = new Element(tag, words.line());
 		words.take(ID).ifPresent(id -> set.set(id.group(1), id.group(2)));
 		words.take(SCORE).ifPresent(score -> set.set("score", score.group(1)));
@@ -37,7 +37,7 @@ final class CrmAttributes {
 		return set;
 	}
 
-	static void pairs(Element set, Words words) {
+	static void pairs(Element set, CommandWords words) {
 		while (words.hasMore() && !KEYWORDS.contains(words.peek())) {
 			int line = words.line();
 			Element pair = new Element("nvpair", line);
@@ -63,7 +63,7 @@ final class CrmAttributes {
 		return !set.children().isEmpty() && Secrets.mayBePassword(set.children().getLast().get("name"));
 	}
 
-	static void rules(Element owner, Words words) {
+	static void rules(Element owner, CommandWords words) {
 		while (words.at("rule")) {
 			Element rule = owner.add("rule", words.line());
 			words.expect("rule");
@@ -93,7 +93,7 @@ final class CrmAttributes {
 		return Optional.of(score).filter(s -> s.matches("[+-]?(?:INFINITY|[0-9]++)"));
 	}
 
-	private static void expression(Element rule, Words words) {
+	private static void expression(Element rule, CommandWords words) {
 		if (words.take("date")) {
 			date(rule.add("date_expression", words.line()), words);
 			return;
@@ -111,7 +111,7 @@ final class CrmAttributes {
 				() -> expression.set("value", words.next("a value")));
 	}
 
-	private static void date(Element date, Words words) {
+	private static void date(Element date, CommandWords words) {
 		if (words.at("lt", "gt")) {
 			String operation = words.next("");
 			date.set("operation", operation).set(operation.equals("lt") ? "end" : "start",

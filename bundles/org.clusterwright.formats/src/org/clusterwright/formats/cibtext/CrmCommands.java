@@ -29,7 +29,7 @@ final class CrmCommands {
 	}
 
 	/** Returns whether the command changes the configuration. */
-	boolean run(Words words) {
+	boolean run(CommandWords words) {
 		while (words.peek().startsWith("-")) {
 			if (words.at("-f", "--file")) {
 				throw new NotUnderstood("this reads another file; import that one too");
@@ -55,7 +55,7 @@ final class CrmCommands {
 		return !LEAVE_ALONE.contains(words.peek()) && configure(words);
 	}
 
-	private boolean configure(Words words) {
+	private boolean configure(CommandWords words) {
 		String command = words.id("a command").toLowerCase(Locale.ROOT);
 		switch (command) {
 			case "primitive" -> resources.primitive(command, words);
@@ -93,7 +93,7 @@ final class CrmCommands {
 		cib.define("constraints", constraint, IdStyle.CRM);
 	}
 
-	private void delete(Words words) {
+	private void delete(CommandWords words) {
 		words.take("--force");
 		for (String id : words.names()) {
 			Element element = cib.find(id).orElseGet(() -> cib.resource(id));
@@ -118,7 +118,7 @@ final class CrmCommands {
 		cib.name(parent.insert(index, resource.set("id", id)), IdStyle.CRM);
 	}
 
-	private void modifyGroup(Element group, Words words) {
+	private void modifyGroup(Element group, CommandWords words) {
 		if (words.take("remove")) {
 			Element member = cib.get(words.id("a resource"), "primitive");
 			if (member.parent() != group || group.members().size() == 1) {
@@ -134,7 +134,7 @@ final class CrmCommands {
 		edits.join(group, member, before, after);
 	}
 
-	private boolean resource(Words words) {
+	private boolean resource(CommandWords words) {
 		if (LEAVE_ALONE.contains(words.peek())) {
 			return false;
 		}
@@ -170,7 +170,7 @@ final class CrmCommands {
 	}
 
 	/** {@code set NAME VALUE}, {@code delete NAME} or {@code show NAME}. Pacemaker names these as pcs does. */
-	private boolean attribute(Element owner, String set, Words words, IdStyle style) {
+	private boolean attribute(Element owner, String set, CommandWords words, IdStyle style) {
 		if (words.take("show")) {
 			return false;
 		}
@@ -184,7 +184,7 @@ final class CrmCommands {
 		return true;
 	}
 
-	private boolean node(Words words) {
+	private boolean node(CommandWords words) {
 		if (words.at("", "show", "status", "fence", "clearstate", "list")) {
 			return false;
 		}
@@ -207,7 +207,7 @@ final class CrmCommands {
 		return true;
 	}
 
-	private boolean cluster(Words words) {
+	private boolean cluster(CommandWords words) {
 		if (words.at("init", "join", "add", "remove", "rename", "geo_init", "geo_join")) {
 			throw new NotUnderstood("this sets up corosync, and the text does not show how; import corosync.conf too");
 		}

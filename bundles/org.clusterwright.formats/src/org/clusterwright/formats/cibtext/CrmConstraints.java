@@ -20,7 +20,7 @@ final class CrmConstraints {
 	private CrmConstraints() {
 	}
 
-	static Element location(Words words) {
+	static Element location(CommandWords words) {
 		Element location = constraint("rsc_location", words);
 		if (words.take("{")) {
 			List<Word> inside = new ArrayList<>();
@@ -43,17 +43,17 @@ final class CrmConstraints {
 		return location;
 	}
 
-	private static void options(Element location, Words words) {
+	private static void options(Element location, CommandWords words) {
 		words.pairs().forEach(pair -> location.set(pair.name().replaceFirst("^\\$", ""), pair.value()));
 	}
 
-	static Element colocation(Words words) {
+	static Element colocation(CommandWords words) {
 		Element colocation = constraint("rsc_colocation", words).set("score", score(words));
 		return resources(colocation, words, "role", List.of("rsc", "with-rsc"));
 	}
 
 	/** crmsh 4.4 writes a score as a kind; before, and in what it shows, a score stays one. The effect is the same. */
-	static Element order(Words words) {
+	static Element order(CommandWords words) {
 		Element order = constraint("rsc_order", words);
 		if (words.peek().matches("(?i)(?:mandatory|optional|serialize):")) {
 			order.set("kind", capitalized(words.next("").replace(":", "")));
@@ -63,7 +63,7 @@ final class CrmConstraints {
 		return resources(order, words, "action", List.of("first", "then"));
 	}
 
-	static Element ticket(Words words) {
+	static Element ticket(CommandWords words) {
 		Element ticket = constraint("rsc_ticket", words);
 		ticket.set("ticket", words.take(CrmAttributes.SCORE).orElseThrow(() -> words.expected("TICKET:")).group(1));
 		return resources(ticket, words, "role", List.of("rsc"));
@@ -74,11 +74,11 @@ final class CrmConstraints {
 				: word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1).toLowerCase(Locale.ROOT);
 	}
 
-	private static Element constraint(String tag, Words words) {
+	private static Element constraint(String tag, CommandWords words) {
 		return new Element(tag, words.line()).set("id", words.id("the ID of the constraint"));
 	}
 
-	private static String score(Words words) {
+	private static String score(CommandWords words) {
 		String score = Optional.of(words.peek()).filter(word -> word.endsWith(":"))
 				.flatMap(word -> CrmAttributes.score(word.substring(0, word.length() - 1)))
 				.orElseThrow(() -> words.expected("a score such as inf:"));
@@ -87,7 +87,7 @@ final class CrmConstraints {
 	}
 
 	/** As many resources as there are {@code sides} make a plain constraint; anything else makes sets. */
-	private static Element resources(Element constraint, Words words, String qualifier, List<String> sides) {
+	private static Element resources(Element constraint, CommandWords words, String qualifier, List<String> sides) {
 		List<Word> rest = new ArrayList<>(words.rest());
 		while (!rest.isEmpty() && rest.getLast().text().matches("(?:node-attribute|symmetrical|loss-policy)=.++")) {
 			constraint.set(rest.removeLast().pair());
@@ -150,7 +150,7 @@ final class CrmConstraints {
 						options.forEach(set::set);
 					}
 					set.add("resource_ref", word.line()).set("id",
-							new Words(List.of(new Word(parts[0], word.line())), word.line()).id("a resource"));
+							new CommandWords(List.of(new Word(parts[0], word.line())), word.line()).id("a resource"));
 				}
 			}
 		}

@@ -28,11 +28,11 @@ final class CrmResources {
 		this.cib = cib;
 	}
 
-	static void description(Element element, Words words) {
+	static void description(Element element, CommandWords words) {
 		words.take(DESCRIPTION).ifPresent(m -> element.set("description", m.group(1)));
 	}
 
-	void primitive(String tag, Words words) {
+	void primitive(String tag, CommandWords words) {
 		Element resource = new Element(tag, words.line()).set("id", words.id("the ID of the resource"));
 		String agent = words.next("an agent");
 		if (agent.startsWith("@")) {
@@ -57,14 +57,14 @@ final class CrmResources {
 		cib.define("resources", resource, IdStyle.CRM);
 	}
 
-	private static void set(Element resource, Words words) {
+	private static void set(Element resource, CommandWords words) {
 		if (!SETS.containsKey(words.peek())) {
 			throw words.expected("NAME=VALUE, params, meta or op");
 		}
 		resource.add(CrmAttributes.set(SETS.get(words.next("")), words));
 	}
 
-	private static Element operation(Words words) {
+	private static Element operation(CommandWords words) {
 		Element operation = new Element("op", words.line()).set("name", words.id("an action such as monitor"));
 		for (Pair pair : words.pairs()) {
 			if (OPERATION_ATTRIBUTES.contains(pair.name().replaceFirst("^\\$", ""))) {
@@ -82,7 +82,7 @@ final class CrmResources {
 	}
 
 	/** {@code monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]}. */
-	void monitor(Words words) {
+	void monitor(CommandWords words) {
 		String[] target = words.next("a resource").split(":", 2);
 		String[] times = words.next("an interval").split(":", 2);
 		words.end();
@@ -92,7 +92,7 @@ final class CrmResources {
 		cib.name(operation, IdStyle.CRM);
 	}
 
-	void container(String tag, Words words) {
+	void container(String tag, CommandWords words) {
 		Element container = new Element(tag, words.line()).set("id", words.id("the ID of the " + tag));
 		List<String> members = tag.equals("group") ? words.names("params", "meta") : List.of(words.id("a resource"));
 		if (members.isEmpty()) {
@@ -108,7 +108,7 @@ final class CrmResources {
 		define(container, members);
 	}
 
-	void bundle(Words words) {
+	void bundle(CommandWords words) {
 		Element bundle = new Element("bundle", words.line()).set("id", words.id("the ID of the bundle"));
 		List<String> members = new ArrayList<>();
 		description(bundle, words);

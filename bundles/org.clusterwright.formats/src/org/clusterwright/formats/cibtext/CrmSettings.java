@@ -40,7 +40,7 @@ final class CrmSettings {
 		this.cib = cib;
 	}
 
-	void node(Words words) {
+	void node(CommandWords words) {
 		Element read = new Element("node", words.line());
 		Optional<String> id = words.take(NODE_ID).map(m -> m.group(m.group(1) == null ? 2 : 1));
 		MatchResult name = words.take(NODE).orElseThrow(() -> words.expected("the name of a node"));
@@ -60,7 +60,7 @@ final class CrmSettings {
 	}
 
 	/** The pairs join those that the set has already. */
-	void options(String section, String usualId, Words words) {
+	void options(String section, String usualId, CommandWords words) {
 		String tag = section.equals("crm_config") ? "cluster_property_set" : "meta_attributes";
 		Optional<String> id = words.take(NODE_ID).map(m -> m.group(m.group(1) == null ? 2 : 1));
 		Element read = CrmAttributes.set(tag, words);
@@ -74,7 +74,7 @@ final class CrmSettings {
 		}
 	}
 
-	void levels(Words words) {
+	void levels(CommandWords words) {
 		List.copyOf(cib.section("fencing-topology").children()).forEach(cib::remove);
 		levelsOfAll.clear();
 		Map<String, Integer> counts = new HashMap<>();
@@ -114,7 +114,7 @@ final class CrmSettings {
 		}
 	}
 
-	void tag(Words words) {
+	void tag(CommandWords words) {
 		Element tag = new Element("tag", words.line()).set("id", words.id("the ID of the tag").replaceFirst(":$", ""));
 		do {
 			tag.add("obj_ref", words.line()).set("id", words.id("a resource"));
@@ -122,7 +122,7 @@ final class CrmSettings {
 		cib.define("tags", tag, IdStyle.CRM);
 	}
 
-	void alert(Words words) {
+	void alert(CommandWords words) {
 		Element alert = new Element("alert", words.line()).set("id", words.id("the ID of the alert"));
 		CrmResources.description(alert.set("path", words.next("a path")), words);
 		alertSets(alert, words);
@@ -144,14 +144,14 @@ final class CrmSettings {
 		cib.define("alerts", alert, IdStyle.CRM);
 	}
 
-	private static void alertSets(Element owner, Words words) {
+	private static void alertSets(Element owner, CommandWords words) {
 		while (words.at("attributes", "meta")) {
 			String tag = words.next("").equals("meta") ? "meta_attributes" : "instance_attributes";
 			owner.add(CrmAttributes.set(tag, words));
 		}
 	}
 
-	private static void select(Element select, Words words) {
+	private static void select(Element select, CommandWords words) {
 		while (words.at("nodes", "fencing", "resources") || words.at("attributes") && words.peek(1).equals("{")) {
 			Element kind = select.add("select_" + words.next(""), words.line());
 			if (words.take("{")) {
@@ -161,7 +161,7 @@ final class CrmSettings {
 		}
 	}
 
-	void role(Words words) {
+	void role(CommandWords words) {
 		Element role = new Element("acl_role", words.line()).set("id", words.id("the ID of the role"));
 		CrmResources.description(role, words);
 		while (words.at("read", "write", "deny")) {
@@ -178,7 +178,7 @@ final class CrmSettings {
 		cib.define("acls", role, IdStyle.CRM);
 	}
 
-	private static String shortcut(Words words) {
+	private static String shortcut(CommandWords words) {
 		String[] parts = words.peek().split(":", -1);
 		List<String> steps = SHORTCUTS.getOrDefault(parts[0], List.of());
 		if (parts.length > steps.size() || parts.length == 1 && steps.getFirst().isEmpty()) {
@@ -189,7 +189,7 @@ final class CrmSettings {
 				.collect(Collectors.joining());
 	}
 
-	void user(String tag, Words words) {
+	void user(String tag, CommandWords words) {
 		Element user = new Element(tag, words.line()).set("id", words.next("a name"));
 		words.names().forEach(role -> user.add("role", words.line()).set("id", role));
 		words.end();

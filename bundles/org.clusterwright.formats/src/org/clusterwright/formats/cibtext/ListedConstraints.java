@@ -140,7 +140,7 @@ final class ListedConstraints {
 			ticket.set("rsc", sentence.group(2)).set("rsc-role", sentence.group(1)).set("ticket", sentence.group(3));
 			return;
 		}
-		Words words = line.words(text);
+		CommandWords words = line.words(text);
 		ticket.set("rsc-role", words.peek(1).contains("=") ? null : words.next("a resource"));
 		if (!ticket.set("rsc", words.id("a resource")).setAll(words.lastPairs()).has("ticket")) {
 			throw new NotUnderstood("this is not a constraint as pcs prints it");

@@ -37,8 +37,8 @@ record ListedLine(String text, int indent, int first, int last) {
 		return REMARK.matcher(text).replaceAll("").strip();
 	}
 
-	Words words(String part) {
-		return new Words(ShellLexer.plainWords(new Word(part, first)), first);
+	CommandWords words(String part) {
+		return new CommandWords(ShellLexer.plainWords(new Word(part, first)), first);
 	}
 
 	/** Old versions of pcs do not put a value with spaces in quotes. */

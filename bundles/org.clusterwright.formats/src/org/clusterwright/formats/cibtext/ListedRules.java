@@ -24,7 +24,7 @@ final class ListedRules {
 					throw new NotUnderstood("this expression is in no rule");
 				}
 				rules.tailMap(Math.max(line.indent(), rules.firstKey() + 1), true).clear();
-				Words words = line.words(value.isEmpty() ? "date-spec" : value);
+				CommandWords words = line.words(value.isEmpty() ? "date-spec" : value);
 				Element read = PcsRules.expression(words).setAll(line.remarks());
 				words.end();
 				expression = rules.lastEntry().getValue().add(read);

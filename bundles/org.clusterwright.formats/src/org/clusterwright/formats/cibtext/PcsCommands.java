@@ -44,9 +44,9 @@ final class PcsCommands {
 	}
 
 	/** Returns whether the command changes the configuration. */
-	boolean run(Words all) {
+	boolean run(CommandWords all) {
 		PcsOptions options = new PcsOptions(all);
-		Words words = options.words();
+		CommandWords words = options.words();
 		int line = words.line();
 		String start = String.join(" ", words.peek(), words.peek(1), words.peek(2), words.peek(3)).strip();
 		last = start;
@@ -76,7 +76,7 @@ final class PcsCommands {
 	}
 
 	private void change(PcsOptions options, PcsSettings settings) {
-		Words words = options.words();
+		CommandWords words = options.words();
 		String command = words.id("a command");
 		switch (command) {
 			case "resource", "stonith" -> {
@@ -105,7 +105,7 @@ final class PcsCommands {
 	}
 
 	private void cluster(PcsOptions options, PcsSettings settings) {
-		Words words = options.words();
+		CommandWords words = options.words();
 		if (words.take("setup")) {
 			nodes.name(options.value("--name").orElseGet(() -> words.next("the name of the cluster")), words.line());
 			corosync.setup(options);

@@ -13,7 +13,7 @@ final class PcsConstraints {
 	private static final String[] ACTIONS = { "start", "stop", "promote", "demote" };
 
 	private final TextCib cib;
-	private final Words words;
+	private final CommandWords words;
 	private final boolean forced;
 	private final int line;
 
@@ -212,7 +212,7 @@ final class PcsConstraints {
 	}
 
 	/** {@code set RESOURCE... [NAME=VALUE...]} as often as it occurs, then {@code setoptions NAME=VALUE...}. */
-	static Element sets(Element constraint, Words words, boolean isCommand) {
+	static Element sets(Element constraint, CommandWords words, boolean isCommand) {
 		while (words.take("set")) {
 			Element set = constraint.add("resource_set", words.line());
 			while (words.hasMore() && !words.at("set", "setoptions")) {

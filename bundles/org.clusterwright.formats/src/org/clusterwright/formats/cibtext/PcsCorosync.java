@@ -25,7 +25,7 @@ final class PcsCorosync {
 		this.nodes = nodes;
 	}
 
-	void auth(Words words) {
+	void auth(CommandWords words) {
 		String host = "";
 		for (Word word : words.rest()) {
 			if (!word.isPair()) {
@@ -40,7 +40,7 @@ final class PcsCorosync {
 
 	/** Reads what follows the name of the cluster. */
 	void setup(PcsOptions options) {
-		Words words = options.words();
+		CommandWords words = options.words();
 		file.startFile();
 		Element totem = file.section("totem").set("crypto_cipher", "").set("crypto_hash", "");
 		addNodes(words, LINKS);
@@ -98,11 +98,11 @@ final class PcsCorosync {
 		return used.stream().distinct().toList();
 	}
 
-	void addNode(Words words) {
+	void addNode(CommandWords words) {
 		addNodes(words, Stream.concat(usedLinks().stream(), LINKS.stream()).distinct().toList());
 	}
 
-	private void addNodes(Words words, List<String> links) {
+	private void addNodes(CommandWords words, List<String> links) {
 		while (words.hasMore() && !words.at("transport", "totem", "quorum")) {
 			if (words.atPair()) {
 				words.pair();
@@ -133,13 +133,13 @@ final class PcsCorosync {
 	}
 
 	/** pcs cluster config update. */
-	void update(Words words) {
+	void update(CommandWords words) {
 		while (words.hasMore()) {
 			totemGroup(words);
 		}
 	}
 
-	private void totemGroup(Words words) {
+	private void totemGroup(CommandWords words) {
 		if (!PREFIXES.containsKey(words.peek())) {
 			throw words.expected("totem, transport, crypto or compression");
 		}
@@ -147,7 +147,7 @@ final class PcsCorosync {
 	}
 
 	/** pcs cluster link. */
-	void link(Words words) {
+	void link(CommandWords words) {
 		if (words.take("remove", "delete")) {
 			for (String number : words.names()) {
 				file.link(number).detach();
@@ -172,7 +172,7 @@ final class PcsCorosync {
 	}
 
 	/** pcs quorum. */
-	void quorum(Words words) {
+	void quorum(CommandWords words) {
 		if (words.take("update")) {
 			file.setAll(file.section("quorum"), "", words.lastPairs());
 			return;
@@ -197,7 +197,7 @@ final class PcsCorosync {
 		}
 	}
 
-	private void device(Words words) {
+	private void device(CommandWords words) {
 		Element device = file.section("quorum", "device").set("model", "net");
 		Element net = file.section("quorum", "device", "net");
 		file.setAll(device, "", words.pairs());

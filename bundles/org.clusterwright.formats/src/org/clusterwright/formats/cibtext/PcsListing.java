@@ -217,7 +217,7 @@ final class PcsListing {
 	}
 
 	private void tag(ListedLine line) {
-		Words words = line.words(line.text());
+		CommandWords words = line.words(line.text());
 		String id = words.id("an ID");
 		words.end();
 		if (flat) {

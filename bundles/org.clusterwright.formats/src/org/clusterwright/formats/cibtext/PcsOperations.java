@@ -18,7 +18,7 @@ final class PcsOperations {
 	}
 
 	/** Reads {@code ACTION NAME=VALUE...} as often as it occurs before one of the keywords. */
-	static List<List<Pair>> read(Words words, String... keywords) {
+	static List<List<Pair>> read(CommandWords words, String... keywords) {
 		List<List<Pair>> operations = new ArrayList<>();
 		while (words.hasMore() && !words.at(keywords)) {
 			List<Pair> operation = new ArrayList<>();
@@ -92,7 +92,7 @@ final class PcsOperations {
 		cib.name(operation.set("id", id), IdStyle.PCS);
 	}
 
-	static void add(TextCib cib, Element resource, Words words) {
+	static void add(TextCib cib, Element resource, CommandWords words) {
 		for (Element operation : read(words).stream().map(PcsOperations::operation).toList()) {
 			Element operations = resource.part("operations", operation.line());
 			if (operations.children().stream().anyMatch(e -> e.get("name").equals(operation.get("name"))
@@ -105,7 +105,7 @@ final class PcsOperations {
 	}
 
 	/** {@code ID}, or {@code RESOURCE ACTION [NAME=VALUE...]}. */
-	static void remove(TextCib cib, Words words) {
+	static void remove(TextCib cib, CommandWords words) {
 		if (words.remaining() == 1) {
 			cib.remove(cib.get(words.next(""), "op"));
 			return;

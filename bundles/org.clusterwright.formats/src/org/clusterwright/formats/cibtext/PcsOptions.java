@@ -19,9 +19,9 @@ final class PcsOptions {
 	private static final Set<String> AS_WORDS = Set.of("--clone", "--master", "--promotable");
 
 	private final Map<String, List<String>> values = new HashMap<>();
-	private final Words words;
+	private final CommandWords words;
 
-	PcsOptions(Words all) {
+	PcsOptions(CommandWords all) {
 		List<Word> plain = new ArrayList<>();
 		boolean ended = false;
 		while (all.hasMore()) {
@@ -39,14 +39,14 @@ final class PcsOptions {
 				add(text, WITH_VALUE.contains(text) ? all.next("the value of " + text) : "");
 			}
 		}
-		words = new Words(plain, all.line());
+		words = new CommandWords(plain, all.line());
 	}
 
 	private void add(String option, String value) {
 		values.computeIfAbsent(option, _ -> new ArrayList<>()).add(value);
 	}
 
-	Words words() {
+	CommandWords words() {
 		return words;
 	}
 

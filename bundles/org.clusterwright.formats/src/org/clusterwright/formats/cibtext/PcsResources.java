@@ -14,7 +14,7 @@ final class PcsResources {
 	private final TextCib cib;
 	private final ResourceEdits edits;
 	private final PcsOptions options;
-	private final Words words;
+	private final CommandWords words;
 	private final int line;
 
 	PcsResources(TextCib cib, PcsOptions options) {

@@ -13,11 +13,11 @@ final class PcsRules {
 	}
 
 	/** Fills a rule from the rest of the words. {@code and} and {@code or} bind equally, from left to right. */
-	static void fill(Element rule, Words all) {
+	static void fill(Element rule, CommandWords all) {
 		List<Word> rest = all.rest();
 		// pcs 0.12 takes the whole rule as one word.
 		Stream<Word> split = rest.size() == 1 ? ShellLexer.plainWords(rest.getFirst()).stream() : rest.stream();
-		Words words = new Words(split.flatMap(word -> word.text().isEmpty() ? Stream.of(word)
+		CommandWords words = new CommandWords(split.flatMap(word -> word.text().isEmpty() ? Stream.of(word)
 				: TOKEN.matcher(word.text()).results().map(m -> new Word(m.group(), word.line()))).toList(),
 				all.line());
 		Element read = combined(words, 0);
@@ -30,7 +30,7 @@ final class PcsRules {
 		}
 	}
 
-	private static Element combined(Words words, int depth) {
+	private static Element combined(CommandWords words, int depth) {
 		Element left = operand(words, depth);
 		int levels = depth;
 		while (words.at("and", "or")) {
@@ -46,7 +46,7 @@ final class PcsRules {
 		return left;
 	}
 
-	private static Element operand(Words words, int depth) {
+	private static Element operand(CommandWords words, int depth) {
 		if (depth > DEEPEST) {
 			throw new NotUnderstood("the rule is nested more than " + DEEPEST + " levels deep");
 		}
@@ -58,7 +58,7 @@ final class PcsRules {
 		return inner;
 	}
 
-	static Element expression(Words words) {
+	static Element expression(CommandWords words) {
 		int line = words.line();
 		if (words.at("defined", "not_defined")) {
 			return new Element("expression", line).set("operation", words.next("")).set("attribute",
@@ -94,7 +94,7 @@ final class PcsRules {
 		return expression.set("value", words.next("a value"));
 	}
 
-	private static Element date(Element date, Words words) {
+	private static Element date(Element date, CommandWords words) {
 		if (words.at("gt", "lt")) {
 			String operation = words.next("");
 			return date.set("operation", operation).set(operation.equals("gt") ? "start" : "end", moment(words));
@@ -112,7 +112,7 @@ final class PcsRules {
 	}
 
 	/** pcs prints the time and the zone after the day, without quotes. */
-	private static String moment(Words words) {
+	private static String moment(CommandWords words) {
 		StringBuilder moment = new StringBuilder(words.next("a date"));
 		while (words.peek().matches("[+-]?[0-9]{2}:[0-9:]++Z?|Z")) {
 			moment.append(' ').append(words.next(""));

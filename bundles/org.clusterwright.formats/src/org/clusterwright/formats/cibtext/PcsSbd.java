@@ -27,7 +27,7 @@ final class PcsSbd {
 	}
 
 	void run(PcsOptions options) {
-		Words words = options.words();
+		CommandWords words = options.words();
 		int line = words.line();
 		if (words.take("enable")) {
 			enable(arguments(options), line);

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 /** The pcs commands for properties, defaults, nodes, fencing levels, tags, alerts and ACLs. */
 final class PcsSettings {
 	private final TextCib cib;
-	private final Words words;
+	private final CommandWords words;
 	private final int line;
 
-	PcsSettings(TextCib cib, Words words) {
+	PcsSettings(TextCib cib, CommandWords words) {
 		this.cib = cib;
 		this.words = words;
 		line = words.line();

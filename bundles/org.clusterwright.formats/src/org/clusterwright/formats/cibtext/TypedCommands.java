@@ -20,7 +20,7 @@ public final class TypedCommands {
 
 	/** Whether {@code # pcs ...} in this text was typed at a prompt, rather than commented out. */
 	public static boolean hashIsPrompt(String text) {
-		return Script.hashIsPrompt(text);
+		return CommandText.hashIsPrompt(text);
 	}
 
 	/** Whether a command runs pcs or crmsh, or starts with the prompt of crmsh. */
@@ -39,7 +39,7 @@ public final class TypedCommands {
 			return false;
 		}
 		TextCib cib = new TextCib(new Remarks(), true);
-		return new Script(cib, new ClusterNodes(cib, List.of())).acts(command);
+		return new CommandText(cib, new ClusterNodes(cib, List.of())).acts(command);
 	}
 
 	/** Whether a command has printed configuration, even too little of it to be recognized by itself. */

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.status.incidents.Verdict.Certainty;
+import org.clusterwright.status.incidents.IncidentVerdict.Certainty;
 import org.clusterwright.status.logs.Severity;
 
 /**
@@ -52,9 +52,10 @@ record Cause(String kind, Certainty certainty, String text, String advice, List<
 	}
 
 	/** @param marks the lines that show what happened */
-	Verdict verdict(String what, Verdict.Subject subject, Verdict.Course course, Stream<Logged> marks) {
+	IncidentVerdict verdict(String what, IncidentVerdict.Subject subject, IncidentVerdict.Course course,
+			Stream<Logged> marks) {
 		Stream<Logged> quoted = Stream.of(lines.stream(), clues.stream(), marks).flatMap(part -> part);
-		return new Verdict(kind, what, certainty, text, advice, subject, course,
+		return new IncidentVerdict(kind, what, certainty, text, advice, subject, course,
 				Logged.quotes(quoted.sorted(Logged.ORDER)), List.of());
 	}
 

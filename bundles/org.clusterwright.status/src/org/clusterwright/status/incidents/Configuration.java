@@ -33,7 +33,7 @@ public record Configuration(ResourceGraph cib, Optional<ConfigElement> corosync,
 	}
 
 	/** Names only corosync's settings: where an import had no CIB, the one of its design is made up. */
-	public static Verdict explainByCorosync(Verdict verdict, EffectiveCluster imported, String file) {
+	public static IncidentVerdict explainByCorosync(IncidentVerdict verdict, EffectiveCluster imported, String file) {
 		return Stacks.resources(imported).filter(_ -> verdict.settings().isEmpty()
 				&& verdict.kind().matches("stall|token|network|quorum-lost"))
 				.map(cib -> new Configuration(cib, Stacks.corosync(imported), _ -> file).explain(verdict))
@@ -58,7 +58,7 @@ public record Configuration(ResourceGraph cib, Optional<ConfigElement> corosync,
 	}
 
 	/** The verdict with the settings that bear on it. */
-	Verdict explain(Verdict verdict) {
+	IncidentVerdict explain(IncidentVerdict verdict) {
 		return verdict.with(new SettingsAtFault(this, verdict).find());
 	}
 }

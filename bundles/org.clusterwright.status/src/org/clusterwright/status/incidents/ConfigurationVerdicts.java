@@ -13,7 +13,7 @@ import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.saved.SavedStatus;
 
 /** Gives each verdict the settings and problems that bear on it, and adds the configuration's own faults. */
-record ConfigurationVerdicts(EvidenceSet dossier) {
+record ConfigurationVerdicts(EvidenceSet evidenceSet) {
 	/** A cluster runs with these, until a node is lost. */
 	private static final Set<String> LATENT = Set.of("fencing-off", "not-fenced", "two-node-lost");
 	/** The agent controld refuses to start without fencing. */
@@ -21,22 +21,22 @@ record ConfigurationVerdicts(EvidenceSet dossier) {
 	private static final int MOST_PROBLEMS = 2;
 
 	/** A fault that keeps the cluster from working comes first, since the rest may follow from it. */
-	void addTo(List<Verdict> verdicts) {
-		dossier.configuration.ifPresent(known -> verdicts.replaceAll(known::explain));
-		dossier.saved.ifPresent(saved -> dossier.corosyncFile.ifPresent(
+	void addTo(List<IncidentVerdict> verdicts) {
+		evidenceSet.configuration.ifPresent(known -> verdicts.replaceAll(known::explain));
+		evidenceSet.saved.ifPresent(saved -> evidenceSet.corosyncFile.ifPresent(
 				file -> verdicts.replaceAll(each -> Configuration.explainByCorosync(each, saved.cluster(), file))));
 		if (verdicts.stream().anyMatch(each -> !each.subject().resource().isEmpty())) {
-			List<Finding> problems = dossier.problems.get();
+			List<Finding> problems = evidenceSet.problems.get();
 			verdicts.replaceAll(each -> withProblems(each, problems));
 		}
-		Map<String, String> agents = dossier.agents();
-		List<Verdict> locks = verdicts.stream().filter(each -> each.kind().matches("start-failed|agent-error")
+		Map<String, String> agents = evidenceSet.agents();
+		List<IncidentVerdict> locks = verdicts.stream().filter(each -> each.kind().matches("start-failed|agent-error")
 				&& NEEDS_FENCING.matcher(each.subject().resource() + " " + each.cause() + " "
 						+ agents.getOrDefault(each.subject().resource(), "")).find()).toList();
-		dossier.saved.stream().flatMap(saved -> saved.faults().stream()).forEach(fault -> {
+		evidenceSet.saved.stream().flatMap(saved -> saved.faults().stream()).forEach(fault -> {
 			boolean stopsLocks = !locks.isEmpty() && fault.code().equals("fencing-off");
 			boolean isLatent = LATENT.contains(fault.code()) && !stopsLocks;
-			verdicts.add(isLatent ? verdicts.size() : 0, Verdict.ofConfiguration(VisibleText.of(fault.file())
+			verdicts.add(isLatent ? verdicts.size() : 0, IncidentVerdict.ofConfiguration(VisibleText.of(fault.file())
 					+ (isLatent ? " is not ready for the loss of a node." : " keeps the cluster from working."),
 					(stopsLocks ? "The lock manager does not start without fencing. " : "") + fault.message(),
 					!isLatent));
@@ -49,7 +49,7 @@ record ConfigurationVerdicts(EvidenceSet dossier) {
 		});
 	}
 
-	private static Verdict withProblems(Verdict verdict, List<Finding> problems) {
+	private static IncidentVerdict withProblems(IncidentVerdict verdict, List<Finding> problems) {
 		String resource = verdict.subject().resource();
 		return verdict.with(Stream.concat(verdict.settings().stream(), problems.stream()
 				.filter(problem -> problem.severity() != Severity.INFO && problem.code() != Code.MONITOR_MISSING

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.clusterwright.status.logs.Severity;
 
 /** A daemon of the cluster that did not start, or ended without being asked to. Its last errors are the cause. */
-record DaemonExit(Timeline timeline, Logged line) {
+record DaemonExit(IncidentTimeline timeline, Logged line) {
 	private static final long LAST_WORDS_MILLIS = 90_000;
 	private static final long DYING_MILLIS = 30_000;
 	private static final Pattern FAREWELL = Pattern
@@ -70,7 +70,8 @@ record DaemonExit(Timeline timeline, Logged line) {
 	boolean runsAgain() {
 		return timeline.worksAfter(line.host(), daemon(line),
 				line.time() + (line.word("pid").isEmpty() ? DYING_MILLIS : 0))
-				|| timeline.by(line.host(), line.time() + Timeline.MOMENT, line.time() + DYING_MILLIS, "node-back")
+				|| timeline.by(line.host(), line.time() + IncidentTimeline.MOMENT, line.time() + DYING_MILLIS,
+				"node-back")
 						.anyMatch(_ -> endsCluster(line))
 				|| daemon(line).equals("sbd") && timeline
 						.by(line.host(), line.time(), line.time() + DYING_MILLIS, "sbd-healthy")
@@ -84,19 +85,19 @@ record DaemonExit(Timeline timeline, Logged line) {
 		Optional<Logged> memory = before().filter(other -> other.is("out-of-memory")
 				&& daemon.startsWith(other.word("process"))).findFirst();
 		if (memory.isPresent()) {
-			return Cause.shown("out-of-memory", Fault.explain(memory.get()), memory.get().advice(),
+			return Cause.shown("out-of-memory", EventRole.explain(memory.get()), memory.get().advice(),
 					List.of(memory.get(), line));
 		} else if (line.is("daemon-died")) {
 			return Cause.shown(kind, "It crashed or was killed: " + line.message(), line.advice(),
 					List.of(line)).alsoFrom(before().filter(other -> other.isError() && other.isBefore(line)
 							&& other.message().contains(daemon)).limit(2));
 		} else if (line.is("daemon-hung", "corosync-gone", "config-differs", "sbd-not-started")) {
-			return Cause.shown(kind, Fault.explain(line), line.advice(), List.of(line));
+			return Cause.shown(kind, EventRole.explain(line), line.advice(), List.of(line));
 		}
 		List<Logged> own = before().filter(other -> other.program().equals(daemon) && !other.is("daemon-exited")
 				&& (other.severity() != Severity.DEBUG)).toList();
 		List<Logged> errors = Cause.firstAndLast(own.stream().filter(other -> (other.isError() || other.equals(line))
-				&& Clues.mayTell(other) && !other.is("quorum-lost")));
+				&& RankedLines.mayTell(other) && !other.is("quorum-lost")));
 		String journal = "\"journalctl -b -t " + daemon + "\" on " + line.host();
 		if (line.message().startsWith("Dependency")) {
 			return Cause.unknown(kind, "A unit that it needs has failed.",
@@ -106,7 +107,7 @@ record DaemonExit(Timeline timeline, Logged line) {
 					"Run " + journal + " for its own words, and \"pgrep -a corosync\".", List.of(line));
 		} else if (errors.isEmpty()) {
 			// Syslog drops the severity, and not every error sounds like one.
-			return own.isEmpty() || line.time() - own.getLast().time() > Timeline.MOMENT
+			return own.isEmpty() || line.time() - own.getLast().time() > IncidentTimeline.MOMENT
 					? Cause.unknown(kind, "These logs have no error of " + daemon + " itself.",
 							"Run " + journal + ".")
 					: Cause.suggested(kind, "Its last words: " + own.getLast().message(),
@@ -122,7 +123,8 @@ record DaemonExit(Timeline timeline, Logged line) {
 
 	/** Whether corosync has only failed to start because one runs already. */
 	boolean findsAnother() {
-		return timeline.by(line.host(), line.time() - 2 * Timeline.MOMENT, line.time() + 2 * Timeline.MOMENT)
+		return timeline.by(line.host(), line.time() - 2 * IncidentTimeline.MOMENT, line.time()
+				+ 2 * IncidentTimeline.MOMENT)
 				.anyMatch(other -> isOne(other) && new DaemonExit(timeline, other).status().equals("18"));
 	}
 

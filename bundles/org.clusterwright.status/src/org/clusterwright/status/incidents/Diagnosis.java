@@ -27,7 +27,7 @@ import org.clusterwright.status.state.NodeCondition;
  * @param gaps     what the saved statuses leave open
  * @param moves    in the order of time
  */
-public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual,
+public record Diagnosis(List<String> standing, List<IncidentVerdict> verdicts, List<IncidentVerdict.Quote> unusual,
 		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped,
 		Map<String, NodeCondition> nodes, Gaps gaps, List<Move> moves) {
 	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
@@ -44,7 +44,7 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 		public static final Gaps NONE = new Gaps(0, 0);
 	}
 
-	public Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verdict.Quote> unusual) {
+	public Diagnosis(List<String> standing, List<IncidentVerdict> verdicts, List<IncidentVerdict.Quote> unusual) {
 		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE, List.of());
 	}
 
@@ -81,7 +81,7 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 
 	/** A node that is cut off logs the loss of all others, although they are well. */
 	private boolean isOnlyMissedByLostNode(LogStory story) {
-		List<Verdict> losses = verdicts.stream().filter(each -> each.subject().isMembership()
+		List<IncidentVerdict> losses = verdicts.stream().filter(each -> each.subject().isMembership()
 				&& Math.abs(each.time() - story.begin()) <= SAME_LOSS_MILLIS).toList();
 		// A loss that the cluster itself has seen has a verdict of its own, or a fencing. A node that is
 		// seen to join again may have been dead meanwhile.
@@ -97,20 +97,20 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	}
 
 	/** What is down comes before the trouble of other resources, and what no rule knows comes last. */
-	public List<Verdict> stillWrong() {
+	public List<IncidentVerdict> stillWrong() {
 		// Why it cannot start now matters more than why it stopped.
 		Set<String> unstarted = verdicts.stream().filter(each -> !each.isOver() && each.kind().equals("start-failed")
-				&& each.certainty() == Verdict.Certainty.SHOWN).map(each -> each.subject().resource())
+				&& each.certainty() == IncidentVerdict.Certainty.SHOWN).map(each -> each.subject().resource())
 				.collect(Collectors.toSet());
 		return arranged(false).stream().sorted(Comparator
-				.comparing((Verdict each) -> each.kind().equals(Verdict.COMPLAINT))
+				.comparing((IncidentVerdict each) -> each.kind().equals(IncidentVerdict.COMPLAINT))
 				.thenComparing(each -> !down.isEmpty() && !each.subject().resource().isEmpty()
 						&& !each.subject().isMembership() && !down.contains(each.subject().resource()))
 				.thenComparing(each -> each.kind().equals("monitor-failed")
 						&& unstarted.contains(each.subject().resource()))).toList();
 	}
 
-	public List<Verdict> over() {
+	public List<IncidentVerdict> over() {
 		return arranged(true);
 	}
 
@@ -118,31 +118,34 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	 * The latest first, but a cause above what followed from it. Repeats are folded into the first one, except for the
 	 * loss of a node that is still away, and for an old failure that was over before the scheduler repeated it.
 	 */
-	private List<Verdict> arranged(boolean isOver) {
-		Map<String, Verdict> folded = new LinkedHashMap<>();
+	private List<IncidentVerdict> arranged(boolean isOver) {
+		Map<String, IncidentVerdict> folded = new LinkedHashMap<>();
 		withoutEchoes().forEach(verdict -> folded.merge((verdict.subject().isMembership() && !verdict.isOver())
 				+ " " + (verdict.course().times() == 1 && verdict.course().over() < verdict.end() - FOLLOWS_MILLIS)
 				+ verdict.what().replaceAll(" [0-9.]+ m?s\\b", "")
-				+ (verdict.certainty() == Verdict.Certainty.UNKNOWN ? "" : verdict.cause().replaceAll("[0-9]+", "")),
+				+ (verdict.certainty() == IncidentVerdict.Certainty.UNKNOWN ? "" : verdict.cause()
+				.replaceAll("[0-9]+", "")),
 				verdict, Diagnosis::fold));
-		List<List<Verdict>> groups = new ArrayList<>();
+		List<List<IncidentVerdict>> groups = new ArrayList<>();
 		long together = Long.MIN_VALUE;
-		for (Verdict verdict : folded.values().stream().filter(each -> each.isOver() == isOver).toList()) {
+		for (IncidentVerdict verdict : folded.values().stream().filter(each -> each.isOver() == isOver).toList()) {
 			if (verdict.time() > together) {
 				groups.add(new ArrayList<>());
 			}
 			groups.getLast().add(verdict);
 			// What begins before an incident is over may follow from it.
-			together = Math.max(together, Math.min(verdict.course().over() + Verdict.MOMENT,
-					verdict.time() < UNDATED_MILLIS ? Verdict.NEVER : verdict.time() + FOLLOWS_MILLIS));
+			together = Math.max(together, Math.min(verdict.course().over() + IncidentVerdict.MOMENT,
+					verdict.time() < UNDATED_MILLIS ? IncidentVerdict.NEVER : verdict.time() + FOLLOWS_MILLIS));
 		}
-		groups.sort(Comparator.comparingLong(group -> -group.stream().mapToLong(Verdict::end).max().orElseThrow()));
+		groups.sort(Comparator.comparingLong(group -> -group.stream().mapToLong(IncidentVerdict::end).max()
+				.orElseThrow()));
 		return groups.stream().flatMap(List::stream).toList();
 	}
 
 	/** A failed check adds nothing to a restart that fails in the same way. */
-	private Stream<Verdict> withoutEchoes() {
-		Function<Verdict, List<Object>> failure = each -> List.of(each.subject().resource(), each.subject().node(),
+	private Stream<IncidentVerdict> withoutEchoes() {
+		Function<IncidentVerdict, List<Object>> failure = each ->
+				List.of(each.subject().resource(), each.subject().node(),
 				each.cause(), each.course().over());
 		Set<List<Object>> starts = verdicts.stream().filter(each -> each.kind().equals("start-failed")).map(failure)
 				.collect(Collectors.toSet());
@@ -151,8 +154,9 @@ public record Diagnosis(List<String> standing, List<Verdict> verdicts, List<Verd
 	}
 
 	/** Only the later failure of a resource may still need a cleanup. */
-	private static Verdict fold(Verdict first, Verdict next) {
-		return first.with(new Verdict.Course(first.time(), next.end(), next.course().over(), next.course().outcome(),
+	private static IncidentVerdict fold(IncidentVerdict first, IncidentVerdict next) {
+		return first.with(new IncidentVerdict.Course(first.time(), next.end(), next.course().over(), next.course()
+				.outcome(),
 				first.course().times() + next.course().times()))
 				.withAdvice((first.subject().resource().isEmpty() ? first : next).advice());
 	}

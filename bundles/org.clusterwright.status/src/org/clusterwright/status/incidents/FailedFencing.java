@@ -22,7 +22,7 @@ record FailedFencing(NodeIncident incident) {
 				? ". With IPMI, that is also what a wrong user or password gives, or a BMC that does not answer." : "";
 	}
 
-	Optional<Verdict> failure() {
+	Optional<IncidentVerdict> failure() {
 		Outage outage = incident.outage();
 		Optional<Logged> fenced = outage.first(Outage.FENCED);
 		// One device may fail, and the next one still be at work.
@@ -32,19 +32,20 @@ record FailedFencing(NodeIncident incident) {
 		if (failed.isEmpty()) {
 			return Optional.empty();
 		}
-		Verdict.Course course = incident.course();
+		IncidentVerdict.Course course = incident.course();
 		long over = fenced.or(outage::waived).map(Logged::time).orElse(course.over());
-		boolean isOver = over < Timeline.NEVER;
+		boolean isOver = over < IncidentTimeline.NEVER;
 		String what = fenced.isPresent() ? "Fencing " + outage.node + " failed"
 				+ (outage.has("fence-confirmed") ? "" : " at first") + ", so recovery waited for "
-				+ Timeline.duration(fenced.get().time() - incident.begin())
+				+ IncidentTimeline.duration(fenced.get().time() - incident.begin())
 				: failed.get().is("fence-device-failed") ? failed.get().text()
 				: outage.node + " could not be fenced" + (isOver || !outage.has("node-lost", "fencing-decided",
 						"peer-silent") || failed.get().is("cannot-fence") ? "" : ", so its services are not recovered");
 		String outcome = fenced.map(line -> line.text() + ".").orElse(isOver ? course.outcome()
 				: "These logs do not show that it was fenced later.");
-		return Optional.of(cause(failed.get(), isOver).verdict(what + ".", Verdict.Subject.ofNode(failed.get()
-				.word("node")), new Verdict.Course(incident.begin(), course.end(), over, outcome, 1), failed.stream()));
+		return Optional.of(cause(failed.get(), isOver).verdict(what + ".", IncidentVerdict.Subject.ofNode(failed.get()
+				.word("node")), new IncidentVerdict.Course(incident.begin(), course.end(), over, outcome, 1),
+				failed.stream()));
 	}
 
 	private Cause cause(Logged failed, boolean isOver) {
@@ -57,7 +58,8 @@ record FailedFencing(NodeIncident incident) {
 		Optional<Logged> device = outage.first("fence-device-failed");
 		long until = Math.max(failed.time(), device.map(Logged::time).orElse(0L)) + OUTPUT_MILLIS;
 		List<Logged> near = incident.timeline().between(incident.begin() - OUTPUT_MILLIS, until).toList();
-		List<Logged> clues = new Clues(incident.timeline(), failed.host(), failed.time(), Set.of("fence", "stonith"))
+		List<Logged> clues =
+				new RankedLines(incident.timeline(), failed.host(), failed.time(), Set.of("fence", "stonith"))
 				.rank(near.stream().filter(line -> line.kind().isEmpty()));
 		List<Logged> said = Cause.firstAndLast(near.stream().filter(line -> line.is("fence-agent-said",
 				"fence-agent-no-login", "sbd-disk")));
@@ -89,9 +91,10 @@ record FailedFencing(NodeIncident incident) {
 					"Add one, or check that pcmk_host_list or pcmk_host_map has the name exactly as Pacemaker spells "
 							+ "it, and that the device is not disabled or banned.", List.of()).with(clues);
 		}
-		return new Cause("fencing-failed", Verdict.Certainty.UNKNOWN, device.map(line -> "The device "
+		return new Cause("fencing-failed", IncidentVerdict.Certainty.UNKNOWN, device.map(line -> "The device "
 				+ line.word("agent") + " failed. ").orElse("") + (reason.isEmpty() ? "" : "The result is \"" + reason
-						+ "\". ") + Clues.notShown(clues), advice, device.stream().toList(), List.of()).with(clues);
+						+ "\". ") + RankedLines.notShown(clues), advice, device.stream().toList(), List.of())
+						.with(clues);
 	}
 
 	/** No peer is left to fence it, and doing so would only stop what still runs. */
@@ -106,21 +109,21 @@ record FailedFencing(NodeIncident incident) {
 	}
 
 	/** @param reason why it was to be fenced */
-	Verdict ofLastNode(Verdict failure, LossCause.Finding reason) {
+	IncidentVerdict ofLastNode(IncidentVerdict failure, LossCause.Finding reason) {
 		String repair = reason.subject().resource().isEmpty()
 				? "Repair what failed there, and run " + operate("cleanup") + "." : reason.cause().advice();
-		return new Verdict(failure.kind(), failure.what(), Verdict.Certainty.SHOWN, incident.node()
+		return new IncidentVerdict(failure.kind(), failure.what(), IncidentVerdict.Certainty.SHOWN, incident.node()
 				+ " is the last node, so no peer can fence it. " + reason.what() + ".",
 				SavedStatus.LAST_NODE + " " + repair, failure.subject(), failure.course(), failure.quotes(), List.of());
 	}
 
 	/** Its history tells the two causes apart: it has rebooted since, or it has not. */
-	Optional<Verdict> toldOfOwnFencing() {
+	Optional<IncidentVerdict> toldOfOwnFencing() {
 		Outage outage = incident.outage();
 		String node = outage.node;
 		return outage.first("fenced-but-alive").map(line -> {
 			Optional<Logged> restart = outage.restart().or(() -> incident.timeline().by(node,
-					line.time() - Clues.WINDOW, line.time(), "booted").findFirst()
+					line.time() - RankedLines.WINDOW, line.time(), "booted").findFirst()
 					.filter(_ -> !outage.has(Outage.REQUEST))).filter(boot -> boot.isBefore(line));
 			boolean keptRunning = restart.isEmpty() && outage.has(Outage.REQUEST) && !outage.has("peer-silent")
 					&& line.time() - incident.begin() < LogEvidence.AFTER_MILLIS;
@@ -138,7 +141,7 @@ record FailedFencing(NodeIncident incident) {
 							+ "confirmed, or " + unharmed + ".", "Run \"uptime\" there. If it has rebooted, " + early
 									+ ". If not, " + check + ".");
 			return cause.verdict(node + " was told of its own fencing, and stopped its cluster software.",
-					Verdict.Subject.ofNode(node), incident.course().from(line.time()), Stream.of(line));
+					IncidentVerdict.Subject.ofNode(node), incident.course().from(line.time()), Stream.of(line));
 		});
 	}
 }

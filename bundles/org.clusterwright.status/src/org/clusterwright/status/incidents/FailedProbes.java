@@ -9,14 +9,15 @@ import java.util.stream.Stream;
 import org.clusterwright.status.saved.SavedStatus;
 
 /** The nodes on which a probe has found a resource's agent or program missing, so that it cannot fail over there. */
-record FailedProbes(Timeline timeline, EvidenceSet dossier) {
+record FailedProbes(IncidentTimeline timeline, EvidenceSet evidenceSet) {
 	static final String KIND = "probe-failed";
 	private static final String NO_PROGRAM = "couldn't find command";
 	private static final long OUTPUT_MILLIS = 2000;
 
-	List<Verdict> verdicts() {
+	List<IncidentVerdict> verdicts() {
 		Map<List<String>, Logged> open = new LinkedHashMap<>();
-		for (Logged line : timeline.between(-Timeline.NEVER, Timeline.NEVER, "probe-not-installed", "probe-passed",
+		for (Logged line : timeline.between(-IncidentTimeline.NEVER, IncidentTimeline.NEVER, "probe-not-installed",
+				"probe-passed",
 				"service-started", "service-watched", "service-failed").toList()) {
 			List<String> place = List.of(line.resource(), line.node());
 			if (line.is("probe-not-installed")) {
@@ -30,10 +31,10 @@ record FailedProbes(Timeline timeline, EvidenceSet dossier) {
 	}
 
 	private boolean isBanned(Logged probe) {
-		return dossier.bans(probe.resource()).stream().map(timeline.names()::of).anyMatch(probe.node()::equals);
+		return evidenceSet.bans(probe.resource()).stream().map(timeline.names()::of).anyMatch(probe.node()::equals);
 	}
 
-	private Optional<Verdict> verdict(Logged probe) {
+	private Optional<IncidentVerdict> verdict(Logged probe) {
 		String id = probe.resource();
 		Logged said = timeline.by(probe.host(), probe.time() - OUTPUT_MILLIS, probe.time(), "agent-said")
 				.filter(line -> line.word("resource").equals(id) && line.message().contains(NO_PROGRAM)).findFirst()
@@ -47,7 +48,9 @@ record FailedProbes(Timeline timeline, EvidenceSet dossier) {
 				+ said.message().replaceFirst("^Result of .*?: ", ""),
 				SavedStatus.install(probe.node()) + " " + SavedStatus.cleanup(id), List.of(said));
 		return Optional.of(cause.verdict(probe.node() + " cannot take " + id + " over.",
-				new Verdict.Subject(probe.node(), id, "", false), new Verdict.Course(probe.time(), probe.time(),
-						Timeline.NEVER, "These logs do not show that it was installed later.", 1), Stream.of(probe)));
+				new IncidentVerdict.Subject(probe.node(), id, "", false),
+				new IncidentVerdict.Course(probe.time(), probe.time(),
+						IncidentTimeline.NEVER, "These logs do not show that it was installed later.", 1),
+						Stream.of(probe)));
 	}
 }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param result it has a word for each unit that failed shortly before, with that unit's errors
  */
-record FailedUnits(Timeline timeline, Logged result) {
+record FailedUnits(IncidentTimeline timeline, Logged result) {
 	/** Pacemaker 3.0.2 names the unit in its result. */
 	static final Pattern JOB = Pattern.compile("systemd \\w+ job for (\\S+) failed with result 'failed'");
 	private static final Pattern EXIT_STATUS = Pattern.compile("\\w+ process exited, code=exited,? status=\\S+");
@@ -82,7 +82,7 @@ record FailedUnits(Timeline timeline, Logged result) {
 
 	/** The lines that have its errors. */
 	List<Logged> lines(String unit) {
-		List<Logged> before = timeline.by(result.host(), result.time() - Clues.WINDOW, result.time()).toList();
+		List<Logged> before = timeline.by(result.host(), result.time() - RankedLines.WINDOW, result.time()).toList();
 		Map<String, Logged> latest = new LinkedHashMap<>();
 		for (Logged line : before) {
 			String text = line.message().replace(unit + ": ", "");

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.status.incidents.Fault.Trait;
+import org.clusterwright.status.incidents.EventRole.Trait;
 import org.clusterwright.status.logs.EventRule;
 
 /** Trouble that is neither a lost node nor a failed resource: each stretch from its first line to what ends it. */
@@ -36,18 +36,18 @@ final class FaultHistory {
 		}
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final NodeHistory nodes;
-	private final Replicas replicas;
+	private final LoggedReplicas replicas;
 	private final List<Stretch> stretches = new ArrayList<>();
 	private final LinkedHashMap<String, Stretch> open = new LinkedHashMap<>();
 
-	FaultHistory(Timeline timeline, NodeHistory nodes) {
+	FaultHistory(IncidentTimeline timeline, NodeHistory nodes) {
 		this.timeline = timeline;
 		this.nodes = nodes;
-		replicas = new Replicas(timeline);
+		replicas = new LoggedReplicas(timeline);
 		for (Logged line : timeline.all()) {
-			if (DaemonExit.isOne(line) || Fault.of(line).isPresent() && !Fault.has(line, Trait.MINOR)) {
+			if (DaemonExit.isOne(line) || EventRole.of(line).isPresent() && !EventRole.has(line, Trait.MINOR)) {
 				add(line);
 			} else if (!line.kind().isEmpty()) {
 				open.values().removeIf(stretch -> close(stretch, line));
@@ -56,13 +56,13 @@ final class FaultHistory {
 	}
 
 	private void add(Logged line) {
-		String key = Fault.of(line).map(fault -> fault.kind() + " " + line.word("bond") + line.word("ring")
+		String key = EventRole.of(line).map(fault -> fault.kind() + " " + line.word("bond") + line.word("ring")
 				+ line.word("service") + line.word("resource") + line.word("device")
 				+ (line.is("knet-link-down") ? line.word("link") : "")
 				+ (line.is("drbd-lost") ? " " + line.word("peer") : ""))
 				.orElse("daemon") + " " + (line.is("connectivity-lost") ? line.node() : line.host());
 		Stretch stretch = open.get(key);
-		long pause = Fault.has(line, Trait.FOLLOWS) || DaemonExit.isOne(line) && !DaemonExit.endsCluster(line)
+		long pause = EventRole.has(line, Trait.FOLLOWS) || DaemonExit.isOne(line) && !DaemonExit.endsCluster(line)
 				? SETTLE_MILLIS : QUIET_MILLIS;
 		if (stretch == null || line.time() - stretch.last().time() > pause && !hasEnd(stretch.first())) {
 			stretch = new Stretch();
@@ -76,24 +76,24 @@ final class FaultHistory {
 	}
 
 	private static boolean hasEnd(Logged line) {
-		return Fault.of(line).filter(fault -> !fault.ends().isEmpty() || fault.traits().contains(Trait.LASTS))
+		return EventRole.of(line).filter(fault -> !fault.ends().isEmpty() || fault.traits().contains(Trait.LASTS))
 				.isPresent();
 	}
 
 	private boolean close(Stretch stretch, Logged line) {
 		Logged first = stretch.first();
 		boolean isHere = line.host().equals(first.host());
-		boolean ends = Fault.ends(first, line) && !replicas.mayDiffer(first, line) && !isOfOtherPeer(stretch, line)
+		boolean ends = EventRole.ends(first, line) && !replicas.mayDiffer(first, line) && !isOfOtherPeer(stretch, line)
 				&& (isHere || isOtherEnd(first, line) || first.is("no-fencing", "active-twice", "dlm-blocked",
 						"connectivity-lost", "stale-replica", "primary-awaited"));
-		boolean isRestart = isHere && !Fault.has(first, Trait.LASTS)
+		boolean isRestart = isHere && !EventRole.has(first, Trait.LASTS)
 				&& (line.is("booted") || line.is("corosync-started")
 						&& (first.isOfCluster() || DaemonExit.isOne(first)));
 		boolean isHealed = isHere && line.is("node-back", "quorum-regained", "members-same")
 				&& first.is("peer-silent", "token-late", "retransmits")
 				// The scheduler repeats this at each decision, for as long as it is true.
 				|| line.is("scheduled") && first.is("no-fencing")
-						&& line.time() - stretch.last().time() > Timeline.MOMENT;
+						&& line.time() - stretch.last().time() > IncidentTimeline.MOMENT;
 		boolean isMember = first.is("quorum-lost", "no-quorum", "waits-for-all")
 				&& nodes.isListedBy(line, first.host());
 		stretch.end = ends || isRestart || isHealed || isMember ? line : null;
@@ -102,8 +102,8 @@ final class FaultHistory {
 
 	/** DRBD 9 may name the peer of a split brain only in a later line. */
 	private static boolean isOfOtherPeer(Stretch stretch, Logged line) {
-		String peer = Replicas.peer(line);
-		return stretch.first().is("split-brain") && !peer.isEmpty() && stretch.lines.stream().map(Replicas::peer)
+		String peer = LoggedReplicas.peer(line);
+		return stretch.first().is("split-brain") && !peer.isEmpty() && stretch.lines.stream().map(LoggedReplicas::peer)
 				.filter(named -> !named.isEmpty()).findFirst().filter(named -> !named.equals(peer)).isPresent();
 	}
 
@@ -119,16 +119,16 @@ final class FaultHistory {
 	}
 
 	/** @param told the lines on which other verdicts rest */
-	List<Verdict> verdicts(Set<Logged> told) {
+	List<IncidentVerdict> verdicts(Set<Logged> told) {
 		Simultaneous verdicts = new Simultaneous();
 		for (Stretch stretch : stretches) {
 			Logged first = stretch.first();
 			// A symptom that explains another failure still needs its own repair.
-			boolean needsRepair = Fault.has(first, Trait.SYMPTOM) && Fault.has(first, Trait.HAMPERS)
-					&& !Fault.has(first, Trait.FOLLOWS);
+			boolean needsRepair = EventRole.has(first, Trait.SYMPTOM) && EventRole.has(first, Trait.HAMPERS)
+					&& !EventRole.has(first, Trait.FOLLOWS);
 			boolean isTold = !needsRepair && stretch.lines.stream().anyMatch(told::contains)
 					|| isPartOfOutage(stretch);
-			if (isTold && !Fault.has(first, Trait.LASTS) && !outlivesOutage(stretch) || isRoutine(stretch)
+			if (isTold && !EventRole.has(first, Trait.LASTS) && !outlivesOutage(stretch) || isRoutine(stretch)
 					|| isExplained(first) || isWaitOfFailedStart(first)) {
 				continue;
 			}
@@ -146,9 +146,10 @@ final class FaultHistory {
 			if (line.time() > Math.min(outage.end() + LogEvidence.AFTER_MILLIS, outage.lastSign() + SETTLE_MILLIS)) {
 				return false;
 			} else if (!outage.isIncident()) {
-				return Fault.has(line, Trait.FOLLOWS) && !isLastingLossOfQuorum(stretch) && !line.is("peer-silent");
+				return EventRole.has(line, Trait.FOLLOWS) && !isLastingLossOfQuorum(stretch) && !line.is("peer-silent");
 			}
-			return Fault.has(line, Trait.FOLLOWS) || outage.node.equals(line.host()) && line.time() >= outage.begin()
+			return EventRole.has(line, Trait.FOLLOWS) || outage.node.equals(line.host())
+					&& line.time() >= outage.begin()
 					&& (line.time() <= outage.endOfRun() || outage.has("fenced-but-alive") && DaemonExit.isOne(line));
 		});
 	}
@@ -157,9 +158,9 @@ final class FaultHistory {
 	private boolean outlivesOutage(Stretch stretch) {
 		Logged line = stretch.first();
 		long back = nodes.outagesIn(line.time(), line.time() + SETTLE_MILLIS).mapToLong(Outage::end).max()
-				.orElse(Timeline.NEVER);
+				.orElse(IncidentTimeline.NEVER);
 		return stretch.end == null && line.is("link-failed", "bond-dead", "ring-faulty", "drbd-lost")
-				&& back > line.time() && timeline.hasLogged(line.host(), back + SETTLE_MILLIS, Timeline.NEVER);
+				&& back > line.time() && timeline.hasLogged(line.host(), back + SETTLE_MILLIS, IncidentTimeline.NEVER);
 	}
 
 	private boolean isLastingLossOfQuorum(Stretch stretch) {
@@ -176,19 +177,20 @@ final class FaultHistory {
 			return nodes.isStopping(line.host(), line.time()) && line.is("", "daemon-exited");
 		} else if (line.is("io-error")) {
 			return isUnused(line.word("disk"));
-		} else if (Fault.has(line, Trait.FOLLOWS) && !line.is("peer-silent") && !isLastingLossOfQuorum(stretch)
+		} else if (EventRole.has(line, Trait.FOLLOWS) && !line.is("peer-silent") && !isLastingLossOfQuorum(stretch)
 				&& (nodes.isAnyStopping(line.time()) || nodes.isAnyStopping(line.time() + NEAR_MILLIS))) {
 			return true;
 		}
 		boolean isStart = line.is("no-fencing", "waits-for-all", "no-quorum") || timeline.by(line.host(),
-				line.time() - NEAR_MILLIS, line.time() + Timeline.MOMENT, "booted", "corosync-started", "node-back")
+				line.time() - NEAR_MILLIS, line.time() + IncidentTimeline.MOMENT, "booted", "corosync-started",
+				"node-back")
 				.findAny().isPresent();
 		boolean hasSettled = stretch.end != null
 				&& (line.is("no-fencing") || stretch.end.time() - line.time() <= 2 * SETTLE_MILLIS)
 				|| nodes.isStopping(line.host(), line.time() + SETTLE_MILLIS)
 				|| !hasEnd(line) && stretch.last().time() - line.time() < NEAR_MILLIS
-						&& timeline.hasLogged(line.host(), stretch.last().time() + NEAR_MILLIS, Timeline.NEVER);
-		return Fault.has(line, Trait.SETTLES) && isStart && hasSettled;
+						&& timeline.hasLogged(line.host(), stretch.last().time() + NEAR_MILLIS, IncidentTimeline.NEVER);
+		return EventRole.has(line, Trait.SETTLES) && isStart && hasSettled;
 	}
 
 	/** Tools probe these devices, which are no hardware. A file system or DRBD on one would log errors of its own. */
@@ -222,7 +224,7 @@ final class FaultHistory {
 				.findAny().isPresent();
 	}
 
-	private Verdict verdict(Stretch stretch) {
+	private IncidentVerdict verdict(Stretch stretch) {
 		Logged line = stretch.lines.stream().limit(MOST_READ).filter(each -> each.is("bond-dead", "peer-silent")
 				|| DaemonExit.isOne(each) && DaemonExit.daemon(each).equals(DaemonExit.daemon(stretch.first()))
 						&& new DaemonExit(timeline, each).cause().isShown()).findFirst().orElse(stretch.first());
@@ -230,7 +232,7 @@ final class FaultHistory {
 		Set<String> terms = Stream.of(line.word("device"), line.word("disk"), line.word("bond"), line.word("service"),
 				isExit ? DaemonExit.daemon(line) : "").filter(term -> !term.isEmpty())
 				.map(term -> term.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
-		List<Logged> clues = new Clues(timeline, line.host(), line.time(), terms).rank(timeline
+		List<Logged> clues = new RankedLines(timeline, line.host(), line.time(), terms).rank(timeline
 				.between(nodes.soundSince(line.host(), line.time()), line.time())
 				.filter(other -> other.frequency() != line.frequency() && (isExit || !other.is(line.kind())))
 				.filter(other -> other.isBefore(line) || other.kind().isEmpty() && other.isError()));
@@ -242,22 +244,23 @@ final class FaultHistory {
 				: (line.text().contains(line.host()) ? "" : "On " + line.host() + ": ") + line.text()
 						+ (line.is("drbd-lost") ? (" " + line.word("peer")).stripTrailing() : "");
 		Cause cause = isExit ? new DaemonExit(timeline, line).cause() : cause(line, clues);
-		Verdict.Subject subject = new Verdict.Subject(line.host(), "", "",
+		IncidentVerdict.Subject subject = new IncidentVerdict.Subject(line.host(), "", "",
 				DaemonExit.endsCluster(line) || cause.kind().equals("quorum-lost"));
 		return cause.with(clues).verdict(Cause.sentence(what), subject, course(stretch), Stream.of(line));
 	}
 
 	private Cause cause(Logged line, List<Logged> clues) {
-		String kind = Fault.of(line).orElseThrow().kind();
+		String kind = EventRole.of(line).orElseThrow().kind();
 		EventRule rule = line.event().rule();
 		if (line.is("fence-agent-said")) {
 			return Cause.shown(kind, line.text(), Remedy.of(List.of(line)).orElse(line.advice()), List.of(line));
-		} else if (!Fault.has(line, Trait.SYMPTOM)) {
-			return Fault.has(line, Trait.GUESS) ? Cause.suggested(kind, rule.meaning(), line.advice(), List.of(line))
+		} else if (!EventRole.has(line, Trait.SYMPTOM)) {
+			return EventRole.has(line, Trait.GUESS)
+					? Cause.suggested(kind, rule.meaning(), line.advice(), List.of(line))
 					: Cause.shown(kind, rule.meaning(), line.advice(), List.of(line));
 		}
 		Optional<Logged> split = timeline.between(line.time() - NEAR_MILLIS, line.time())
-				.filter(other -> Fault.has(other, Trait.SPLITS) && Fault.has(line, Trait.FOLLOWS))
+				.filter(other -> EventRole.has(other, Trait.SPLITS) && EventRole.has(line, Trait.FOLLOWS))
 				// The link may be another network's, or lead straight to a node that has died.
 				.filter(other -> !line.is("peer-silent") || !other.is("nic-down", "bond-dead")).findFirst();
 		String meaning = line.is("peer-silent") ? "That node died or paused, or the network to it failed."
@@ -280,7 +283,7 @@ final class FaultHistory {
 					"Check the latency and losses of the network, and the nodes' load. If such pauses are normal, "
 							+ "raise the token timeout.", List.of(same.get()));
 		}
-		Optional<Outage> left = nodes.outagesIn(line.time(), line.time() + Timeline.MOMENT)
+		Optional<Outage> left = nodes.outagesIn(line.time(), line.time() + IncidentTimeline.MOMENT)
 				.filter(outage -> kind.equals("quorum-lost") && line.time() - outage.begin() < NEAR_MILLIS
 						&& !outage.node.equals(line.host())).findFirst();
 		if (left.isPresent()) {
@@ -290,25 +293,25 @@ final class FaultHistory {
 		}
 		Optional<String> remedy = Remedy.of(clues.stream()
 				.filter(clue -> line.is("drbd-lost") && clue.message().contains("_drbd_send")).toList());
-		return Cause.unknown(kind, Clues.notShown(clues) + " " + meaning,
+		return Cause.unknown(kind, RankedLines.notShown(clues) + " " + meaning,
 				remedy.map(step -> step + " " + advice).orElse(advice));
 	}
 
-	private Verdict.Course course(Stretch stretch) {
+	private IncidentVerdict.Course course(Stretch stretch) {
 		Logged first = stretch.first();
 		Logged last = stretch.last();
-		long quiet = timeline.lastLogged(first.host(), Timeline.NEVER).orElse(last.time()) - last.time();
+		long quiet = timeline.lastLogged(first.host(), IncidentTimeline.NEVER).orElse(last.time()) - last.time();
 		boolean isOver = true;
 		String outcome;
-		Logged end = Fault.has(last, Trait.BRIEF) ? null : stretch.end;
+		Logged end = EventRole.has(last, Trait.BRIEF) ? null : stretch.end;
 		if (end != null) {
 			outcome = (end.is("booted", "corosync-started") ? first.host() + " started again" : "It ended")
-					+ " after " + Timeline.duration(end.time() - first.time()) + ".";
+					+ " after " + IncidentTimeline.duration(end.time() - first.time()) + ".";
 		} else if (DaemonExit.isOne(first)) {
 			isOver = new DaemonExit(timeline, last).runsAgain();
 			outcome = isOver ? "It ran again later." : "These logs do not show it running again.";
-		} else if (Fault.has(last, Trait.BRIEF)) {
-			isOver = quiet >= Timeline.MOMENT || !last.is("panic", "hard-lockup");
+		} else if (EventRole.has(last, Trait.BRIEF)) {
+			isOver = quiet >= IncidentTimeline.MOMENT || !last.is("panic", "hard-lockup");
 			outcome = isOver ? "" : "The log ends there.";
 		} else {
 			isOver = !hasEnd(first) && quiet >= QUIET_MILLIS;
@@ -317,7 +320,7 @@ final class FaultHistory {
 		}
 		int times = (int) stretch.lines.stream().filter(line -> line.frequency() == first.frequency())
 				.map(Logged::time).distinct().count();
-		return new Verdict.Course(first.time(), last.time(),
-				isOver ? Objects.requireNonNullElse(end, last).time() : Timeline.NEVER, outcome, times);
+		return new IncidentVerdict.Course(first.time(), last.time(),
+				isOver ? Objects.requireNonNullElse(end, last).time() : IncidentTimeline.NEVER, outcome, times);
 	}
 }

@@ -32,26 +32,27 @@ final class LastState {
 
 	private final LoggedResources logged;
 	/** The newest first. */
-	private final List<Snapshot> snapshots;
-	private final Timeline timeline;
+	private final List<StatusSnapshot> snapshots;
+	private final IncidentTimeline timeline;
 	private final NodeHistory history;
 	private final Map<String, LoggedNode> loggedNodes;
 	private final long until;
 	private final long end;
-	private final EvidenceSet dossier;
+	private final EvidenceSet evidenceSet;
 	private final Map<String, Optional<Condition>> conditions = new HashMap<>();
 
-	LastState(EvidenceSet dossier, Timeline timeline, NodeHistory history, long until) {
-		this.dossier = dossier;
+	LastState(EvidenceSet evidenceSet, IncidentTimeline timeline, NodeHistory history, long until) {
+		this.evidenceSet = evidenceSet;
 		this.timeline = timeline;
 		this.history = history;
 		this.until = until;
 		loggedNodes = history.statesAt(until);
 		end = timeline.end(until).orElse(0);
 		logged = new LoggedResources(timeline, loggedNodes, until);
-		snapshots = Stream.concat(dossier.live.map(Snapshot::of).stream(), dossier.statuses.stream()
-				.filter(status -> !status.state().resources().isEmpty()).map(status -> Snapshot.of(status, timeline)))
-				.sorted(Comparator.comparingLong(Snapshot::time).reversed()).toList();
+		snapshots = Stream.concat(evidenceSet.live.map(StatusSnapshot::of).stream(), evidenceSet.statuses.stream()
+				.filter(status -> !status.state().resources().isEmpty())
+				.map(status -> StatusSnapshot.of(status, timeline)))
+				.sorted(Comparator.comparingLong(StatusSnapshot::time).reversed()).toList();
 	}
 
 	/** Only the logs tell a node that was fenced from one that was stopped. */
@@ -70,7 +71,7 @@ final class LastState {
 
 	/** A practice cluster has nothing behind such a fence device, so its failures mean nothing. */
 	boolean isUnsimulated(String id) {
-		return dossier.live.stream().flatMap(live -> live.judgements().stream()).anyMatch(found -> found
+		return evidenceSet.live.stream().flatMap(live -> live.judgements().stream()).anyMatch(found -> found
 				.concern() == Concern.UNCHECKED && found.thing() == Judgement.Thing.SERVICE && found.name().equals(id));
 	}
 
@@ -88,14 +89,14 @@ final class LastState {
 	private Optional<Condition> byNewestSource(String id) {
 		Optional<Condition> ofLogs = logged.condition(id);
 		long changed = logged.get(id).changed;
-		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - Timeline.MOMENT))
+		return snapshots.stream().filter(one -> changed == 0 || one.follows(changed - IncidentTimeline.MOMENT))
 				.flatMap(one -> one.state().condition(id).stream()).findFirst()
 				.or(() -> ofLogs.filter(Condition.STOPPED::equals).flatMap(_ -> byCib(id))).or(() -> ofLogs);
 	}
 
 	/** A CIB does not say when it was saved, so it only tells whether a stop was meant. */
 	private Optional<Condition> byCib(String id) {
-		return dossier.cib().flatMap(cib -> {
+		return evidenceSet.cib().flatMap(cib -> {
 			Optional<Explanation> why = cib.why(id, Optional.empty());
 			return why.isEmpty() ? Optional.of(Condition.DELETED) : why.filter(known -> known.chains().stream()
 					.anyMatch(chain -> chain.links().isEmpty() && chain.cause().kind() == BlockKind.DISABLED))
@@ -125,7 +126,7 @@ final class LastState {
 	}
 
 	/** A failure that is over still needs a cleanup, unless the logs show one on every node. */
-	Verdict withoutDoneCleanup(Verdict verdict) {
+	IncidentVerdict withoutDoneCleanup(IncidentVerdict verdict) {
 		String id = verdict.subject().resource();
 		LoggedResources.Resource one = logged.get(id);
 		boolean isDone = one.cleaned != null && one.cleaned.time() > verdict.end()
@@ -136,14 +137,14 @@ final class LastState {
 	}
 
 	/** Says so if the failure bars every node, and puts the quickest way back before the repair. */
-	Verdict withFatalFailure(Verdict verdict) {
+	IncidentVerdict withFatalFailure(IncidentVerdict verdict) {
 		String id = verdict.subject().resource();
 		LoggedResources.Resource one = logged.get(id);
 		Logged fatal = one.fatal.get(verdict.subject().node());
 		if (fatal == null || verdict.isOver() || !verdict.kind().equals(ResourceFailure.action(fatal) + "-failed")) {
 			return verdict;
 		}
-		Verdict told = ended(verdict, Timeline.NEVER, SavedStatus.FATAL);
+		IncidentVerdict told = ended(verdict, IncidentTimeline.NEVER, SavedStatus.FATAL);
 		Map<String, NodeCondition> others = nodes();
 		others.remove(fatal.node());
 		boolean mayRunElsewhere = others.isEmpty() || others.keySet().stream()
@@ -161,25 +162,25 @@ final class LastState {
 		return snapshots.stream().anyMatch(one -> one.follows(end) && one.state().listsStopped() && one.isSettled());
 	}
 
-	Verdict revised(Verdict verdict) {
-		Verdict ofLogs = verdict.subject().resource().isEmpty() || verdict.subject().isMembership() ? verdict
+	IncidentVerdict revised(IncidentVerdict verdict) {
+		IncidentVerdict ofLogs = verdict.subject().resource().isEmpty() || verdict.subject().isMembership() ? verdict
 				: byLogs(verdict, verdict.subject().resource());
 		if (!ofLogs.isOver()) {
-			Optional<Verdict> ended = bySoundStatus(verdict).or(() -> asOldFailure(verdict, ofLogs));
+			Optional<IncidentVerdict> ended = bySoundStatus(verdict).or(() -> asOldFailure(verdict, ofLogs));
 			if (ended.isPresent()) {
 				return ended.get();
 			}
 		}
 		return snapshots.stream().limit(1).filter(last -> !ofLogs.isOver() && last.follows(verdict.end())
 				&& refutes(last, verdict)).findFirst().map(last -> verdict.isOver() ? verdict : ended(verdict,
-						last.time() == Timeline.NEVER ? verdict.end() : last.time(),
+						last.time() == IncidentTimeline.NEVER ? verdict.end() : last.time(),
 						last.title() + " shows that it is over.")).orElseGet(() -> withUndatedStatus(ofLogs));
 	}
 
 	/** The quorum tools and DRBD list no resources of the cluster, so their outputs are no snapshots. */
-	private Optional<Verdict> bySoundStatus(Verdict verdict) {
-		for (SavedStatus status : dossier.statuses) {
-			Snapshot saved = Snapshot.of(status, timeline);
+	private Optional<IncidentVerdict> bySoundStatus(IncidentVerdict verdict) {
+		for (SavedStatus status : evidenceSet.statuses) {
+			StatusSnapshot saved = StatusSnapshot.of(status, timeline);
 			if ((saved.time() == 0 ? !verdict.kind().equals(SPLIT_BRAIN) : saved.follows(verdict.end()))
 					&& isSound(verdict, status)) {
 				// DRBD's status has no date. It is saved to show the present, and its problems count as that too.
@@ -196,30 +197,31 @@ final class LastState {
 	}
 
 	/** The expected votes can be lowered, so their count shows only that there is quorum. */
-	private boolean listsAsMember(SavedStatus status, Verdict verdict) {
+	private boolean listsAsMember(SavedStatus status, IncidentVerdict verdict) {
 		String node = verdict.subject().node();
 		return status.sound().members().entrySet().stream().anyMatch(member -> node
 				.equals(timeline.names().of(member.getValue())) || node.equals(timeline.names().ofId(member.getKey())));
 	}
 
 	/** One verdict tells of all replicas that fail together, so the status must show each of them. */
-	private boolean isSound(Verdict verdict, SavedStatus status) {
+	private boolean isSound(IncidentVerdict verdict, SavedStatus status) {
 		if (!verdict.kind().matches(OF_REPLICAS) || status.sound().replicas().isEmpty()) {
 			return false;
 		}
 		List<Logged> faults = timeline.between(verdict.time(), verdict.time() + Simultaneous.NEAR_MILLIS)
-				.filter(line -> Fault.of(line).filter(fault -> fault.kind().equals(verdict.kind())).isPresent()
-						&& !Fault.has(line, Fault.Trait.MINOR)).toList();
+				.filter(line -> EventRole.of(line).filter(fault -> fault.kind().equals(verdict.kind())).isPresent()
+						&& !EventRole.has(line, EventRole.Trait.MINOR)).toList();
 		return !faults.isEmpty() && faults.stream().allMatch(fault -> isSound(fault, faults, status.sound()))
-				&& dossier.statuses.stream().flatMap(any -> any.problems().stream()).noneMatch(problem -> problem.kind()
+				&& evidenceSet.statuses.stream().flatMap(any -> any.problems().stream())
+				.noneMatch(problem -> problem.kind()
 						.matches("replication|drbd-quorum|disk") && (problem.resource().isEmpty() || faults.stream()
-								.map(Replicas::resource).anyMatch(problem.resource()::equals)));
+								.map(LoggedReplicas::resource).anyMatch(problem.resource()::equals)));
 	}
 
 	private boolean isSound(Logged fault, List<Logged> faults, SavedStatus.Sound sound) {
-		String resource = Replicas.resource(fault);
-		String peer = Replicas.peer(fault);
-		if (Replicas.isMinor(resource)) {
+		String resource = LoggedReplicas.resource(fault);
+		String peer = LoggedReplicas.peer(fault);
+		if (LoggedReplicas.isMinor(resource)) {
 			return sound.replicas().containsKey(resource.replace("drbd", "minor "));
 		} else if (peer.isEmpty()) {
 			// /proc/drbd has every resource, but not its name.
@@ -230,14 +232,15 @@ final class LastState {
 		// A status does not say whose it is. That of the other end names this host, and that of a third node both.
 		return peers.contains(names.of(peer)) ? !peers.contains(fault.host()) : peers.contains(fault.host())
 				&& faults.stream().anyMatch(other -> other.host().equals(names.of(peer))
-						&& names.of(Replicas.peer(other)).equals(fault.host()));
+						&& names.of(LoggedReplicas.peer(other)).equals(fault.host()));
 	}
 
 	/** An output without a date may be from before the split brain, and to miss one costs data. */
-	private Verdict withUndatedStatus(Verdict verdict) {
-		boolean isShown = !verdict.isOver() && verdict.kind().equals(SPLIT_BRAIN) && dossier.statuses.stream()
+	private IncidentVerdict withUndatedStatus(IncidentVerdict verdict) {
+		boolean isShown = !verdict.isOver() && verdict.kind().equals(SPLIT_BRAIN) && evidenceSet.statuses.stream()
 				.anyMatch(status -> status.time().isEmpty() && isSound(verdict, status));
-		return !isShown ? verdict : ended(verdict, Timeline.NEVER, verdict.course().outcome() + " " + SOUND_REPLICA
+		return !isShown ? verdict
+				: ended(verdict, IncidentTimeline.NEVER, verdict.course().outcome() + " " + SOUND_REPLICA
 				+ ", but that output has no date, and may be older.");
 	}
 
@@ -245,7 +248,7 @@ final class LastState {
 	 * The scheduler's repeat of an old failure says nothing of the present. A failed check was the event of a moment,
 	 * but a failed action left the resource in the wrong state, so only a statement on that state ends it.
 	 */
-	private Optional<Verdict> asOldFailure(Verdict verdict, Verdict ofLogs) {
+	private Optional<IncidentVerdict> asOldFailure(IncidentVerdict verdict, IncidentVerdict ofLogs) {
 		String id = verdict.subject().resource();
 		boolean isRepeat = verdict.end() - verdict.time() > ResourceHistory.OLD_MILLIS && verdict.course().times() == 1
 				&& timeline.between(verdict.end(), verdict.end(), "failure-recorded")
@@ -255,11 +258,12 @@ final class LastState {
 		}
 		String outcome = verdict.course().outcome();
 		if (condition(id).isEmpty()) {
-			return Optional.of(ended(verdict, verdict.kind().equals("monitor-failed") ? verdict.time() : Timeline.NEVER,
+			return Optional.of(ended(verdict, verdict.kind().equals("monitor-failed") ? verdict.time()
+					: IncidentTimeline.NEVER,
 					outcome + " These logs do not show whether it runs now."));
 		} else if (verdict.kind().equals("promote-failed") && logged.get(id).promoted.isEmpty()
 				&& snapshots.stream().allMatch(one -> one.state().condition(id).isEmpty())) {
-			return Optional.of(ended(verdict, Timeline.NEVER,
+			return Optional.of(ended(verdict, IncidentTimeline.NEVER,
 					outcome + " These logs do not show whether it is promoted now."));
 		}
 		return condition(id).filter(Condition.RUNNING::equals).map(_ -> ended(verdict, verdict.time(), outcome));
@@ -267,7 +271,7 @@ final class LastState {
 
 	/** Whether a line from after a status states that what it had found wrong is well. */
 	boolean hasEnded(SavedStatus.Problem problem, SavedStatus status) {
-		long time = timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER));
+		long time = timeline.inYearOfLogs(status.time().orElse(IncidentTimeline.NEVER));
 		if (problem.kind().matches("node-lost|quorum-lost|fencing-pending")) {
 			List<String> absent = status.state().nodes().keySet().stream()
 					.filter(node -> status.state().nodes().get(node) != NodeCondition.MEMBER).toList();
@@ -281,27 +285,28 @@ final class LastState {
 								&& condition(id).equals(Optional.of(Condition.RUNNING)));
 	}
 
-	private Verdict byLogs(Verdict verdict, String id) {
+	private IncidentVerdict byLogs(IncidentVerdict verdict, String id) {
 		LoggedResources.Resource one = logged.get(id);
 		List<String> barred = one.barred.entrySet().stream().filter(bar -> bar.getValue().is("failures-counted")
 				? bar.getValue().time() <= verdict.end() + COUNTING_MILLIS
-						&& bar.getValue().time() >= verdict.time() - Timeline.MOMENT
+						&& bar.getValue().time() >= verdict.time() - IncidentTimeline.MOMENT
 						&& verdict.kind().equals(bar.getValue().word("operation").replace("_0", "-failed"))
 				: bar.getKey().equals(verdict.subject().node())).map(Map.Entry::getKey).toList();
 		boolean isCleaned = one.cleaned != null && one.cleaned.time() > verdict.end()
 				&& (one.barred.isEmpty() || one.cleaned.node().equals(verdict.subject().node()));
 		if (one.deleted != null && one.running.isEmpty()) {
 			return verdict.isOver() ? verdict : ended(verdict, one.deleted.time(), "It was deleted at "
-					+ Timeline.clock(one.deleted.time()) + ".");
+					+ IncidentTimeline.clock(one.deleted.time()) + ".");
 		} else if (isCleaned && barred.isEmpty() && !verdict.isOver()) {
-			return ended(verdict, one.cleaned.time(), "It was cleaned up at " + Timeline.clock(one.cleaned.time())
+			return ended(verdict, one.cleaned.time(), "It was cleaned up at "
+					+ IncidentTimeline.clock(one.cleaned.time())
 					+ ".");
 		}
-		return barred.isEmpty() ? verdict : ended(verdict, Timeline.NEVER, verdict.course().outcome()
+		return barred.isEmpty() ? verdict : ended(verdict, IncidentTimeline.NEVER, verdict.course().outcome()
 				+ " It cannot run on " + WordList.of(barred) + " until it is cleaned up.");
 	}
 
-	private boolean refutes(Snapshot status, Verdict verdict) {
+	private boolean refutes(StatusSnapshot status, IncidentVerdict verdict) {
 		if (verdict.kind().equals(Verdicts.FENCE_LOOP)) {
 			// All looks well between two fencings.
 			return false;
@@ -321,7 +326,7 @@ final class LastState {
 		return verdict.kind().matches(OF_REPLICAS) && status.hasSoundReplicas();
 	}
 
-	private boolean endsAbsence(Snapshot status, Verdict verdict) {
+	private boolean endsAbsence(StatusSnapshot status, IncidentVerdict verdict) {
 		Map<String, NodeCondition> shown = new HashMap<>();
 		status.state().nodes().forEach((uname, condition) -> shown.put(timeline.names().of(uname), condition));
 		String subject = timeline.names().of(verdict.subject().node());
@@ -337,7 +342,8 @@ final class LastState {
 								|| isMember && !words.contains(node))));
 	}
 
-	private static Verdict ended(Verdict verdict, long time, String outcome) {
-		return verdict.with(new Verdict.Course(verdict.time(), verdict.end(), time, outcome, verdict.course().times()));
+	private static IncidentVerdict ended(IncidentVerdict verdict, long time, String outcome) {
+		return verdict.with(new IncidentVerdict.Course(verdict.time(), verdict.end(), time, outcome, verdict.course()
+				.times()));
 	}
 }

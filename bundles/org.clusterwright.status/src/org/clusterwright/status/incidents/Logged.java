@@ -31,8 +31,8 @@ record Logged(int place, long time, String host, String node, String program, Se
 			+ "|nvme|EXT4-fs|XFS");
 	static final Comparator<Logged> ORDER = Comparator.comparingLong(Logged::time).thenComparingInt(Logged::place);
 
-	static List<Verdict.Quote> quotes(Stream<Logged> lines) {
-		return lines.distinct().map(line -> new Verdict.Quote(line.quote(), line.event().line())).toList();
+	static List<IncidentVerdict.Quote> quotes(Stream<Logged> lines) {
+		return lines.distinct().map(line -> new IncidentVerdict.Quote(line.quote(), line.event().line())).toList();
 	}
 
 	/** The ID of its rule; empty if it has none. */

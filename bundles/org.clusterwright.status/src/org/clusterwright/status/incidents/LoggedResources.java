@@ -62,7 +62,7 @@ final class LoggedResources {
 		}
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final Map<String, LoggedNode> nodes;
 	private final Set<String> members;
 	/** What ran on a node is down from its loss, and not only from its fencing. */
@@ -71,12 +71,12 @@ final class LoggedResources {
 	private long lastDecision;
 
 	/** @param nodes at that time */
-	LoggedResources(Timeline timeline, Map<String, LoggedNode> nodes, long until) {
+	LoggedResources(IncidentTimeline timeline, Map<String, LoggedNode> nodes, long until) {
 		this.timeline = timeline;
 		this.nodes = nodes;
 		members = nodes.keySet().stream().filter(node -> nodes.get(node) == LoggedNode.MEMBER
 				&& !NodeNames.isOnlyId(node)).collect(Collectors.toSet());
-		timeline.between(-Timeline.NEVER, until).forEach(this::add);
+		timeline.between(-IncidentTimeline.NEVER, until).forEach(this::add);
 		resources.values().forEach(this::strand);
 		// The scheduler names a bar at each decision, for as long as it lasts.
 		resources.values().forEach(one -> one.barred.values()
@@ -213,7 +213,7 @@ final class LoggedResources {
 			return false;
 		}
 		boolean hasAllLogs = members.stream().allMatch(node -> timeline.hasLogged(node, one.stopped.time(),
-				Timeline.NEVER));
+				IncidentTimeline.NEVER));
 		String change = one.planned.word("change");
 		if (one.isPromotable) {
 			return hasAllLogs && !change.equals("Promote");
@@ -223,6 +223,6 @@ final class LoggedResources {
 		return hasAllLogs && isRetried(one)
 				|| (isDropped || change.equals("Stop") || one.planned.word("why").endsWith("(blocked)")) && (hasAllLogs
 				|| members.contains(one.planned.host()) && timeline.by(one.planned.host(), one.planned.time(),
-						Timeline.NEVER, "booted", "shutdown").findAny().isEmpty());
+						IncidentTimeline.NEVER, "booted", "shutdown").findAny().isEmpty());
 	}
 }

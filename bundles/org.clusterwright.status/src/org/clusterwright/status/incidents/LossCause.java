@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.text.WordList;
-import org.clusterwright.status.incidents.Fault.Trait;
+import org.clusterwright.status.incidents.EventRole.Trait;
 import org.clusterwright.status.logs.LogMoment;
 import org.clusterwright.status.logs.Severity;
 
@@ -34,10 +34,10 @@ final class LossCause {
 			"ran out of memory", "daemon-died", "lost its cluster software", "network", "lost the cluster network");
 
 	/** @param what happened, without a period */
-	record Finding(String what, Cause cause, Verdict.Subject subject) {
+	record Finding(String what, Cause cause, IncidentVerdict.Subject subject) {
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final NodeIncident incident;
 	private final Outage outage;
 	private final String node;
@@ -56,9 +56,9 @@ final class LossCause {
 		node = outage.node;
 		begin = incident.begin();
 		from = nodes.soundSince(node, begin);
-		clues = new Clues(timeline, node, begin - AT_ONCE_MILLIS, Set.of()).rank(Stream.concat(before(),
-				afterward().filter(line -> line.severity().isProblem() && !Clues.isOfManager(line)
-						&& !Fault.has(line, Trait.FOLLOWS))));
+		clues = new RankedLines(timeline, node, begin - AT_ONCE_MILLIS, Set.of()).rank(Stream.concat(before(),
+				afterward().filter(line -> line.severity().isProblem() && !RankedLines.isOfManager(line)
+						&& !EventRole.has(line, Trait.FOLLOWS))));
 	}
 
 	private OptionalLong lastLogged() {
@@ -67,7 +67,7 @@ final class LossCause {
 
 	private Stream<Logged> before() {
 		Logged first = incident.first();
-		return timeline.between(from, begin + Timeline.MOMENT)
+		return timeline.between(from, begin + IncidentTimeline.MOMENT)
 				.filter(line -> line.isBefore(first) || line.host().equals(node) && !first.host().equals(node));
 	}
 
@@ -96,7 +96,7 @@ final class LossCause {
 	}
 
 	private Finding finding(String what, Cause cause) {
-		return new Finding(what, cause.with(clues), Verdict.Subject.ofNode(node));
+		return new Finding(what, cause.with(clues), IncidentVerdict.Subject.ofNode(node));
 	}
 
 	private String did(String what) {
@@ -173,7 +173,8 @@ final class LossCause {
 					decided.stream().toList())));
 		}
 		boolean isForResource = reason.matches(".*(?:failed there|resource failure).*");
-		return resources.failures(begin - NEAR_MILLIS, begin + (isForResource ? Timeline.SKEW : Timeline.MOMENT))
+		return resources.failures(begin - NEAR_MILLIS, begin
+				+ (isForResource ? IncidentTimeline.SKEW : IncidentTimeline.MOMENT))
 				.filter(failure -> failure.node().equals(node) && !failure.isOfRgmanager())
 				.filter(failure -> reason.matches(Pattern.quote(failure.resource()) + "(?::[0-9]+)? failed there.*")
 						|| reason.startsWith("resource failure")
@@ -187,7 +188,7 @@ final class LossCause {
 	private boolean isAtStart() {
 		Logged first = incident.first();
 		return first.program().equals("fenced")
-				&& timeline.by(first.host(), begin - Clues.WINDOW, begin, "corosync-started").max(Logged.ORDER)
+				&& timeline.by(first.host(), begin - RankedLines.WINDOW, begin, "corosync-started").max(Logged.ORDER)
 						.filter(start -> timeline.between(start.time(), begin, "node-back")
 								.noneMatch(line -> line.node().equals(node) && !line.host().equals(node))).isPresent();
 	}
@@ -195,18 +196,19 @@ final class LossCause {
 	private Finding request(Logged line) {
 		if (line.word("client").matches("stonith-api.*|stonith_admin\\.cman.*")) {
 			return fault().orElseGet(() -> finding(did(""), Cause.unknown("unknown",
-					"dlm or cman asked for that, as they do when they miss a node. " + Clues.notShown(clues),
+					"dlm or cman asked for that, as they do when they miss a node. " + RankedLines.notShown(clues),
 					ownLog())));
 		}
-		Optional<Logged> own = new OwnWork(timeline).at(line.time())
+		Optional<Logged> own = new LoggedChanges(timeline).at(line.time())
 				.filter(work -> work.word("work").matches("(?:fence|confirm-fenced) .*"));
 		if (own.isPresent()) {
-			return finding(did("") + " on request", Cause.shown("requested", "That was " + OwnWork.describe(own.get())
+			return finding(did("") + " on request",
+					Cause.shown("requested", "That was " + LoggedChanges.describe(own.get())
 					+ ".", "Nothing, if that was meant. It is entry " + own.get().word("entry")
 							+ " of " + command("history") + ".", List.of(own.get(), line)));
 		}
 		return finding(did("") + " on request", Cause.shown("requested", line.is("fencing-decided")
-				? "Somebody asked Pacemaker to fence it; the cluster had found no fault." : Fault.explain(line),
+				? "Somebody asked Pacemaker to fence it; the cluster had found no fault." : EventRole.explain(line),
 				"Find out who asked for it, and why: see the logins and the shell history of that time.",
 				List.of(line)));
 	}
@@ -253,14 +255,15 @@ final class LossCause {
 
 	private boolean fits(Logged line) {
 		if (begin - line.time() > BEFORE_MILLIS || timeline.by(line.host(), line.time(), begin - AT_ONCE_MILLIS,
-				"nic-up", "link-restored", "sbd-healthy").anyMatch(end -> Fault.ends(line, end))) {
+				"nic-up", "link-restored", "sbd-healthy").anyMatch(end -> EventRole.ends(line, end))) {
 			return false;
 		} else if (line.is("node-stalled")) {
 			String millis = line.word("time");
 			double paused = millis.matches("[0-9]+(?:\\.[0-9]+)?") ? Double.parseDouble(millis) : 0;
-			return isInvolved(line) && line.time() - paused <= begin + (line.host().equals(node) ? Timeline.SKEW : 0)
+			return isInvolved(line) && line.time() - paused <= begin
+					+ (line.host().equals(node) ? IncidentTimeline.SKEW : 0)
 					&& line.time() >= begin - NEAR_MILLIS;
-		} else if (Fault.has(line, Trait.SPLITS)) {
+		} else if (EventRole.has(line, Trait.SPLITS)) {
 			return isInvolved(line) && incident.wasMissed()
 					&& (begin - line.time() <= NEAR_MILLIS || line.is("mtu-mismatch"));
 		} else if (!line.host().equals(node) || noticed().isPresent() && !line.is("lockup", "")) {
@@ -270,7 +273,7 @@ final class LossCause {
 			return noticed().isEmpty() && (DaemonExit.daemon(line).equals("corosync")
 					|| !incident.first().is("peer-silent") || outage.has("sbd-reset"));
 		}
-		return Fault.has(line, Trait.SHOWS) || Fault.has(line, Trait.SUGGESTS) || line.kind().isEmpty()
+		return EventRole.has(line, Trait.SHOWS) || EventRole.has(line, Trait.SUGGESTS) || line.kind().isEmpty()
 				&& line.program().equals("kernel") && !line.isRoutine()
 				&& begin - line.time() <= NEAR_MILLIS && !line.message().startsWith("Call Trace")
 				&& (line.severity().isAtLeast(Severity.CRITICAL) || line.message().contains("BUG"));
@@ -285,24 +288,25 @@ final class LossCause {
 	private boolean proves(Logged line) {
 		if (line.is("node-stalled")) {
 			return line.time() >= begin - AT_ONCE_MILLIS
-					&& (line.host().equals(node) || Math.abs(line.time() - begin) <= Timeline.MOMENT);
+					&& (line.host().equals(node) || Math.abs(line.time() - begin) <= IncidentTimeline.MOMENT);
 		}
-		return Fault.has(line, Trait.SHOWS) || DaemonExit.isOne(line) && (DaemonExit.endsCluster(line)
+		return EventRole.has(line, Trait.SHOWS) || DaemonExit.isOne(line) && (DaemonExit.endsCluster(line)
 				|| begin - line.time() <= AT_ONCE_MILLIS)
 				|| line.is("out-of-memory") && line.word("process").equals("corosync");
 	}
 
 	private Finding blame(Logged line) {
-		String kind = Fault.of(line).map(fault -> fault.kind().replace("link", "network")).orElse("kernel");
+		String kind = EventRole.of(line).map(fault -> fault.kind().replace("link", "network")).orElse("kernel");
 		String advice = line.kind().isEmpty() ? "Read the kernel's lines from there on, and the crash dump if there is "
 				+ "one." : line.is("system-stopping") ? "Stop the cluster on a node before its network goes down, and "
 						+ "find out who shut it down." : line.advice();
 		if (!proves(line)) {
 			return finding(plainly(), Cause.suggested(DaemonExit.isOne(line) ? "daemon-died" : kind,
-					Timeline.duration(begin - line.time()) + " earlier, on " + line.host() + ": " + Fault.explain(line),
+					IncidentTimeline.duration(begin - line.time()) + " earlier, on " + line.host() + ": "
+					+ EventRole.explain(line),
 					DaemonExit.isOne(line) ? new DaemonExit(timeline, line).cause().advice() : advice, List.of(line)));
 		}
-		Cause cause = Cause.shown(kind, Fault.explain(line), advice, List.of(line));
+		Cause cause = Cause.shown(kind, EventRole.explain(line), advice, List.of(line));
 		if (DaemonExit.isOne(line)) {
 			DaemonExit exit = new DaemonExit(timeline, line);
 			Cause own = exit.cause();
@@ -334,7 +338,7 @@ final class LossCause {
 				.anyMatch(line -> !line.host().equals(node));
 		// One that notices it much later may have been paused.
 		return noticed().filter(line -> isMutual && !outage.observers().isEmpty() && incident.first().is("peer-silent")
-				&& (line.time() <= begin + 2 * Timeline.MOMENT || !line.is("peer-silent")))
+				&& (line.time() <= begin + 2 * IncidentTimeline.MOMENT || !line.is("peer-silent")))
 				.map(line -> finding(did("kept running, but lost the cluster network"), Cause.suggested("network",
 						"The nodes lost each other at the same time, so the fault is likely between them: a link, a "
 								+ "switch or a firewall.", LINK_ADVICE, List.of(line))));
@@ -356,9 +360,9 @@ final class LossCause {
 				: "Read the logs of the other nodes for the minutes before, together with these." + (outage.isCrash()
 						? " If none fenced it, see \"ipmitool sel list\" or the hypervisor's log." : "");
 		Logged first = incident.first();
-		Optional<Logged> prompt = timeline.by(first.host(), begin - Timeline.MOMENT, begin).filter(line -> line
+		Optional<Logged> prompt = timeline.by(first.host(), begin - IncidentTimeline.MOMENT, begin).filter(line -> line
 				.isBefore(first) && line.program().equals(first.program()) && !outage.isCrash()).max(Logged.ORDER);
-		return finding(plainly(), Cause.unknown("unknown", reason + Clues.notShown(clues), advice)
+		return finding(plainly(), Cause.unknown("unknown", reason + RankedLines.notShown(clues), advice)
 				.alsoFrom(prompt.stream()));
 	}
 
@@ -367,7 +371,7 @@ final class LossCause {
 			return unexplained();
 		} else if (!incident.mirrors().isEmpty()) {
 			return finding(plainly(), Cause.unknown("unknown", "The network between them failed, or one of them "
-					+ "paused. " + Clues.notShown(clues), "Read the whole logs of both, and check the links "
+					+ "paused. " + RankedLines.notShown(clues), "Read the whole logs of both, and check the links "
 							+ "(\"corosync-cfgtool -s\"), the firewall and the switches."));
 		} else if (lastLogged().isEmpty()) {
 			return finding(plainly(), Cause.unknown("unknown", "These logs have no line of " + node + " from before."
@@ -375,17 +379,19 @@ final class LossCause {
 							+ "route and the firewall between the nodes."));
 		}
 		long gone = Math.min(outage.endOfRun(), outage.lastSign());
-		if (gone > begin + Timeline.MOMENT && timeline.hasLogged(node, begin + 2 * Timeline.MOMENT, gone)) {
+		if (gone > begin + IncidentTimeline.MOMENT
+				&& timeline.hasLogged(node, begin + 2 * IncidentTimeline.MOMENT, gone)) {
 			return finding(plainly(), Cause.unknown("unknown", "It went on logging, so the machine was running. "
-					+ Clues.notShown(clues), "Check corosync there (\"journalctl -u corosync\", \"coredumpctl list\"), "
+					+ RankedLines.notShown(clues),
+					"Check corosync there (\"journalctl -u corosync\", \"coredumpctl list\"), "
 							+ "and its network."));
 		}
 		if (outage.back().isPresent() && outage.restart().isEmpty() && !outage.isFenced()) {
 			return finding(plainly(), Cause.unknown("unknown", "It came back by itself, so it or the network had "
-					+ "paused. " + Clues.notShown(clues), "Read its log and the switches' or the hypervisor's."));
+					+ "paused. " + RankedLines.notShown(clues), "Read its log and the switches' or the hypervisor's."));
 		}
 		String text = "Its log " + (outage.restart().isPresent() ? "breaks off" : "ends") + " at "
-				+ Timeline.clock(lastLogged().getAsLong()) + " without stating a cause. "
+				+ IncidentTimeline.clock(lastLogged().getAsLong()) + " without stating a cause. "
 				+ (outage.restart().isPresent() ? "It" : "If that is all of it, the node")
 				+ " may have hung, crashed or lost power; a node's last lines often do not reach its disk.";
 		String advice = "See its BMC's event log (\"ipmitool sel list\") or the hypervisor's log, and the crash dump if"

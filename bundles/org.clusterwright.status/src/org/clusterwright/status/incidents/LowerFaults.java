@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The faults of a node's own network cards and disks, which explain what fails above them just afterward. */
-record LowerFaults(Timeline timeline, String node, long time) {
+record LowerFaults(IncidentTimeline timeline, String node, long time) {
 	private static final long NEAR_MILLIS = 60_000;
 	/** From the kernel's dev_watchdog, and from Intel's drivers. */
 	private static final Pattern HANG = Pattern
@@ -40,7 +40,7 @@ record LowerFaults(Timeline timeline, String node, long time) {
 
 	/** A fault of a disk has a verdict of its own, with its advice. */
 	static Cause justBefore(Logged fault, String kind) {
-		return Cause.suggested(kind, "Just before, on " + fault.host() + ": " + Fault.explain(fault),
+		return Cause.suggested(kind, "Just before, on " + fault.host() + ": " + EventRole.explain(fault),
 				fault.is("io-error", "paths-lost") ? "First repair " + fault.word("disk") + "." : fault.advice(),
 				List.of(fault));
 	}

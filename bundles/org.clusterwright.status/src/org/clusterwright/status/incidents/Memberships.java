@@ -12,7 +12,7 @@ final class Memberships {
 	/** Pacemaker names the lost nodes within this time of corosync's list. */
 	private static final long NAMING_MILLIS = 5000;
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final Set<String> names = new TreeSet<>();
 	/** The lists that are longer than their host's previous one. */
 	private final Set<Logged> grown = new HashSet<>();
@@ -21,7 +21,7 @@ final class Memberships {
 	/** The cluster has at least this many nodes. */
 	private int size;
 
-	Memberships(Timeline timeline) {
+	Memberships(IncidentTimeline timeline) {
 		this.timeline = timeline;
 		Set<String> ids = new HashSet<>();
 		Set<String> remote = new HashSet<>();
@@ -47,7 +47,8 @@ final class Memberships {
 	private void compareLists() {
 		Map<String, Logged> lists = new HashMap<>();
 		Map<String, Set<String>> joined = new HashMap<>();
-		timeline.between(-Timeline.NEVER, Timeline.NEVER, "members", "node-back", "node-lost").forEach(line -> {
+		timeline.between(-IncidentTimeline.NEVER, IncidentTimeline.NEVER, "members", "node-back", "node-lost")
+				.forEach(line -> {
 			Set<String> seen = joined.computeIfAbsent(line.host(), _ -> new HashSet<>());
 			if (line.is("node-back")) {
 				seen.add(line.node());
@@ -67,7 +68,8 @@ final class Memberships {
 
 	/** How many nodes Pacemaker names as lost beside this line of corosync. */
 	int lostAround(Logged list) {
-		return (int) timeline.by(list.host(), list.time() - Timeline.MOMENT, list.time() + NAMING_MILLIS, "node-lost")
+		return (int) timeline.by(list.host(), list.time() - IncidentTimeline.MOMENT, list.time() + NAMING_MILLIS,
+				"node-lost")
 				.map(Logged::node).distinct().count();
 	}
 
@@ -88,7 +90,7 @@ final class Memberships {
 	boolean showsReturn(Logged list, String node) {
 		return list.host().equals(node) || list.ids().stream().map(timeline.names()::ofId).anyMatch(node::equals)
 				|| kept.get(list).contains(node) || grown.contains(list) && of(list).contains(node) && timeline
-						.between(list.time() - Timeline.MOMENT, list.time() + NAMING_MILLIS, "node-back")
+						.between(list.time() - IncidentTimeline.MOMENT, list.time() + NAMING_MILLIS, "node-back")
 						.noneMatch(line -> line.host().equals(list.host()) && !line.node().equals(node));
 	}
 

@@ -20,7 +20,7 @@ final class Moves {
 	private static final long LONGEST_PAUSE_MILLIS = 600_000;
 	private static final long NEAR_MILLIS = 60_000;
 
-	/** @param end {@link Timeline#NEVER} if no line shows that it arrived */
+	/** @param end {@link IncidentTimeline#NEVER} if no line shows that it arrived */
 	private record Leg(String resource, String from, String to, long begin, long end, boolean isLive) {
 	}
 
@@ -30,7 +30,7 @@ final class Moves {
 	private record Plan(String from, String to, long time, boolean isLive) {
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final Map<String, List<NodeIncident>> incidents = new HashMap<>();
 	private final Set<String> clones = new HashSet<>();
 	/** These three are by resource. */
@@ -39,7 +39,7 @@ final class Moves {
 	private final Map<String, Plan> plans = new HashMap<>();
 	private final List<Leg> legs = new ArrayList<>();
 
-	Moves(Timeline timeline, List<NodeIncident> all, long until) {
+	Moves(IncidentTimeline timeline, List<NodeIncident> all, long until) {
 		this.timeline = timeline;
 		all.forEach(each -> incidents.computeIfAbsent(each.node(), _ -> new ArrayList<>()).add(each));
 		for (Logged line : timeline.all()) {
@@ -47,7 +47,7 @@ final class Moves {
 				clones.add(line.resource());
 			}
 		}
-		timeline.between(-Timeline.NEVER, until).filter(line -> !timeline.isFenceDevice(line.resource()))
+		timeline.between(-IncidentTimeline.NEVER, until).filter(line -> !timeline.isFenceDevice(line.resource()))
 				.forEach(this::add);
 		List.copyOf(plans.keySet()).forEach(this::abandon);
 		legs.sort(Comparator.comparingLong(Leg::begin).thenComparing(Leg::resource));
@@ -78,7 +78,7 @@ final class Moves {
 		Departure left = departures.remove(id);
 		if (plan != null && !plan.from().equals(plan.to())) {
 			long begin = left != null && left.node().equals(plan.from()) ? left.time() : plan.time();
-			legs.add(new Leg(id, plan.from(), plan.to(), begin, Timeline.NEVER, false));
+			legs.add(new Leg(id, plan.from(), plan.to(), begin, IncidentTimeline.NEVER, false));
 		}
 	}
 
@@ -144,7 +144,8 @@ final class Moves {
 	private Optional<Long> loss(String node, long time) {
 		return incidents.getOrDefault(node, List.of()).stream()
 				.filter(incident -> incident.begin() <= time && time <= incident.outage().end())
-				.map(incident -> new Recovery(incident).begin()).filter(begin -> begin <= time).max(Long::compare);
+				.map(incident -> new ServiceRecovery(incident).begin()).filter(begin -> begin <= time)
+				.max(Long::compare);
 	}
 
 	/** What takes the same way at the same time is one move. */
@@ -152,7 +153,7 @@ final class Moves {
 		List<List<Leg>> groups = new ArrayList<>();
 		Map<List<Object>, List<Leg>> latest = new HashMap<>();
 		for (Leg leg : legs) {
-			List<Object> way = List.of(leg.from(), leg.to(), leg.isLive(), leg.end() == Timeline.NEVER);
+			List<Object> way = List.of(leg.from(), leg.to(), leg.isLive(), leg.end() == IncidentTimeline.NEVER);
 			List<Leg> group = latest.get(way);
 			if (group == null || leg.begin() - group.getLast().begin() > NEAR_MILLIS
 					|| group.stream().anyMatch(other -> other.resource().equals(leg.resource()))) {
@@ -162,7 +163,8 @@ final class Moves {
 			}
 			group.add(leg);
 		}
-		return groups.stream().filter(group -> group.stream().anyMatch(leg -> since <= (leg.end() == Timeline.NEVER
+		return groups.stream()
+				.filter(group -> group.stream().anyMatch(leg -> since <= (leg.end() == IncidentTimeline.NEVER
 				? leg.begin() : leg.end()))).map(this::move).toList();
 	}
 
@@ -173,23 +175,24 @@ final class Moves {
 		String way = " from " + first.from() + " to " + first.to() + occasion(first, ids) + ".";
 		long away = first.isLive() ? 0 : longest.end() - longest.begin();
 		String what = WordList.of(ids);
-		if (first.end() == Timeline.NEVER) {
+		if (first.end() == IncidentTimeline.NEVER) {
 			what += (ids.size() == 1 ? " was" : " were") + " to move" + way + " These logs do not show a start there.";
 		} else if (first.isLive()) {
 			what += " migrated live" + way;
 		} else {
 			what += " moved" + way + (ids.size() == 1 ? " It was away for "
-					: " " + longest.resource() + " was away longest, for ") + Timeline.duration(away) + ".";
+					: " " + longest.resource() + " was away longest, for ") + IncidentTimeline.duration(away) + ".";
 		}
 		return new Move(first.begin(), ids, first.from(), first.to(),
-				first.end() == Timeline.NEVER ? OptionalLong.empty() : OptionalLong.of(Math.round(away / 1000.0)),
+				first.end() == IncidentTimeline.NEVER ? OptionalLong.empty()
+				: OptionalLong.of(Math.round(away / 1000.0)),
 				what);
 	}
 
 	/** The logs do not state why the scheduler moves something, but they show what came just before. */
 	private String occasion(Leg leg, List<String> ids) {
 		long from = leg.begin() - NEAR_MILLIS;
-		long to = leg.begin() + Timeline.MOMENT;
+		long to = leg.begin() + IncidentTimeline.MOMENT;
 		Optional<String> failed = timeline.between(from, to, "operation-failed", "service-failed", "action-failed")
 				.map(Logged::resource).filter(ids::contains).findFirst();
 		if (loss(leg.from(), leg.begin()).isPresent()) {

@@ -28,7 +28,7 @@ final class NodeHistory {
 	private record Statement(Logged line, LoggedNode state) {
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final Memberships memberships;
 	private final List<Outage> outages = new ArrayList<>();
 	private final Map<String, NavigableMap<Long, Outage>> byNode = new HashMap<>();
@@ -43,7 +43,7 @@ final class NodeHistory {
 	/** By host, the beginnings of the times without quorum in which it fenced all the same. */
 	private final Map<String, Set<Long>> ignoredQuorums = new HashMap<>();
 
-	NodeHistory(Timeline timeline) {
+	NodeHistory(IncidentTimeline timeline) {
 		this.timeline = timeline;
 		memberships = new Memberships(timeline);
 		timeline.all().forEach(this::add);
@@ -85,8 +85,9 @@ final class NodeHistory {
 	/** As long as it wants a node fenced, the scheduler says so at each decision. */
 	private void waive(Outage outage) {
 		if (outage.back().isEmpty() && !outage.isFenced() && outage.has(Outage.UNFENCED)) {
-			timeline.between(outage.lastSign() + STOP_MILLIS, Timeline.NEVER, "scheduled", "service-started")
-					.filter(line -> !line.host().equals(outage.node) && !lacksQuorum(line.host(), Timeline.NEVER))
+			timeline.between(outage.lastSign() + STOP_MILLIS, IncidentTimeline.NEVER, "scheduled", "service-started")
+					.filter(line -> !line.host().equals(outage.node)
+					&& !lacksQuorum(line.host(), IncidentTimeline.NEVER))
 					.findFirst().ifPresent(line -> {
 						outage.setWaived(line);
 						set(outage.node, line, LoggedNode.LEFT);
@@ -135,15 +136,16 @@ final class NodeHistory {
 	/** A machine may boot as localhost, or with the name of its image. The logs then go on without that name. */
 	private boolean isPassingName(Logged boot) {
 		long named = boot.time() + NAMING_MILLIS;
-		return !states.containsKey(boot.host()) && !timeline.hasLogged(boot.host(), named, Timeline.NEVER)
-				&& timeline.end(Timeline.NEVER).orElse(named) > named;
+		return !states.containsKey(boot.host()) && !timeline.hasLogged(boot.host(), named, IncidentTimeline.NEVER)
+				&& timeline.end(IncidentTimeline.NEVER).orElse(named) > named;
 	}
 
 	/** Whoever joins a membership of one is its host, as in the sample cluster that Debian's package starts. */
 	private boolean isFormerOwnName(Logged joining) {
 		return members.getOrDefault(joining.host(), List.of()).size() == 1 && !states.containsKey(joining.node())
-				&& timeline.lastLogged(joining.node(), Timeline.NEVER).isEmpty() && timeline.by(joining.host(),
-						joining.time() + Timeline.MOMENT, Timeline.NEVER, "corosync-started").findAny().isPresent();
+				&& timeline.lastLogged(joining.node(), IncidentTimeline.NEVER).isEmpty() && timeline.by(joining.host(),
+						joining.time() + IncidentTimeline.MOMENT, IncidentTimeline.NEVER, "corosync-started").findAny()
+						.isPresent();
 	}
 
 	private void stopping(Logged line) {
@@ -202,7 +204,7 @@ final class NodeHistory {
 	private boolean isOnlyMissedByOutsiders(Outage outage, Logged list) {
 		return outage.has(Outage.LOSS) && !outage.has(Outage.REQUEST) && !outage.isFenced()
 				&& !outage.observers().contains(list.host()) && outage.observers().stream()
-						.allMatch(other -> lacksQuorum(other, outage.lastSign() + Timeline.MOMENT));
+						.allMatch(other -> lacksQuorum(other, outage.lastSign() + IncidentTimeline.MOMENT));
 	}
 
 	/** A node that is to be fenced for a failed resource stays in corosync's lists until that is done. */
@@ -320,10 +322,11 @@ final class NodeHistory {
 
 	/** What was logged before a node last started or came back cannot explain what happens to it at this time. */
 	long soundSince(String node, long time) {
-		long from = time - Clues.WINDOW;
+		long from = time - RankedLines.WINDOW;
 		long back = outagesIn(from, time).filter(outage -> outage.isIncident() && outage.end() < time)
 				.mapToLong(Outage::end).max().orElse(from);
-		return timeline.by(node, from, time - Timeline.MOMENT, "booted", "corosync-started").mapToLong(Logged::time)
+		return timeline.by(node, from, time - IncidentTimeline.MOMENT, "booted", "corosync-started")
+				.mapToLong(Logged::time)
 				.reduce(Math.max(from, back), Math::max);
 	}
 
@@ -351,7 +354,7 @@ final class NodeHistory {
 
 	private Optional<Statement> newest(String node, long time) {
 		Set<String> outside = new HashSet<>();
-		long doubted = -Timeline.NEVER;
+		long doubted = -IncidentTimeline.NEVER;
 		for (Statement statement : states.getOrDefault(node, List.of()).reversed()) {
 			Logged line = statement.line();
 			if (line.time() > time) {
@@ -377,12 +380,12 @@ final class NodeHistory {
 	/** Both sides log one change, and the side that was cut off may do so much later. */
 	private long beginOfChange(String node, Logged view) {
 		return Stream.of(node, view.host()).flatMap(each -> outageOf(each, view.time()).stream())
-				.mapToLong(Outage::begin).reduce(view.time() - Timeline.MOMENT, Math::min);
+				.mapToLong(Outage::begin).reduce(view.time() - IncidentTimeline.MOMENT, Math::min);
 	}
 
 	/** A node without quorum, or one that the cluster has lost, cannot tell who is in the cluster. */
 	private boolean isOutside(String host, long time) {
-		return lacksQuorum(host, time + Timeline.MOMENT) && !ignoresQuorum(host, time + Timeline.MOMENT)
+		return lacksQuorum(host, time + IncidentTimeline.MOMENT) && !ignoresQuorum(host, time + IncidentTimeline.MOMENT)
 				|| outageOf(host, time).filter(outage -> outage.isFenced() || outage.has(Outage.LOSS) && outage
 						.observers().stream().anyMatch(other -> !isOverruled(other, outage.lastSign()))).isPresent();
 	}
@@ -394,7 +397,8 @@ final class NodeHistory {
 
 	private boolean isOverruled(String host, long time) {
 		// The loss of quorum is logged a moment after that of the nodes.
-		return lacksQuorum(host, time + Timeline.MOMENT) || outageOf(host, time).filter(Outage::isFenced).isPresent();
+		return lacksQuorum(host, time + IncidentTimeline.MOMENT) || outageOf(host, time).filter(Outage::isFenced)
+				.isPresent();
 	}
 
 	private Optional<Outage> outageOf(String node, long time) {

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
  *
  * @param mirrors the outages of the other nodes as only this one saw them, because it was cut off or had stalled
  */
-record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
+record NodeIncident(IncidentTimeline timeline, Outage outage, List<Outage> mirrors) {
 	private static final long TOGETHER_MILLIS = 120_000;
 	private static final long AT_ONCE_MILLIS = 10_000;
 	private static final int MOST_TOGETHER = 64;
 
 	/** Nodes that lose each other are one incident. It is about the one that was fenced, or else the suspect. */
-	static List<NodeIncident> of(Timeline timeline, List<Outage> outages) {
+	static List<NodeIncident> of(IncidentTimeline timeline, List<Outage> outages) {
 		List<NodeIncident> incidents = new ArrayList<>();
 		List<Outage> together = new ArrayList<>();
 		for (Outage outage : outages.stream().filter(Outage::isIncident).toList()) {
@@ -35,7 +35,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 		return incidents;
 	}
 
-	private static List<NodeIncident> ofOneTime(Timeline timeline, List<Outage> together) {
+	private static List<NodeIncident> ofOneTime(IncidentTimeline timeline, List<Outage> together) {
 		List<Outage> rest = new ArrayList<>(together);
 		rest.removeIf(outage -> NodeNames.isOnlyId(outage.node) && together.stream().anyMatch(other -> !NodeNames
 				.isOnlyId(other.node) && !outage.observers().contains(other.node)));
@@ -68,7 +68,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 	}
 
 	/** A node that loses all its peers at once is the suspect, although no log says that it was lost. */
-	private static Optional<Outage> isolated(Timeline timeline, List<Outage> together) {
+	private static Optional<Outage> isolated(IncidentTimeline timeline, List<Outage> together) {
 		Set<String> observers = together.stream().flatMap(each -> each.observers().stream())
 				.collect(Collectors.toSet());
 		if (together.size() < 2 || observers.size() != 1 || together.stream().anyMatch(each -> each.isFenced()
@@ -81,7 +81,8 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 		own.add(first.first());
 		own.add(first.first(Outage.LOSS).orElseThrow());
 		first.back().ifPresent(own::setBack);
-		return Optional.of(own).filter(_ -> timeline.by(own.node, own.lastSign(), own.lastSign() + Timeline.MOMENT,
+		return Optional.of(own)
+				.filter(_ -> timeline.by(own.node, own.lastSign(), own.lastSign() + IncidentTimeline.MOMENT,
 				"members").limit(1).allMatch(members -> members.ids().size() == 1));
 	}
 
@@ -147,7 +148,7 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 				.min(Comparator.comparing(line -> !line.host().equals(node())));
 	}
 
-	Verdict verdict(String what, Cause cause, Verdict.Subject subject) {
+	IncidentVerdict verdict(String what, Cause cause, IncidentVerdict.Subject subject) {
 		long begin = cause.lines().stream().mapToLong(Logged::time).reduce(begin(), Math::min);
 		// A quiet node may have run for long after its last line.
 		begin = outage.isCrash() && first().time() - begin > LogEvidence.BEFORE_MILLIS ? first().time() : begin;
@@ -158,23 +159,23 @@ record NodeIncident(Timeline timeline, Outage outage, List<Outage> mirrors) {
 				.flatMap(Optional::stream));
 	}
 
-	Verdict.Course course() {
+	IncidentVerdict.Course course() {
 		List<String> parts = new ArrayList<>();
 		quorumLoss().filter(line -> !line.host().equals(node()))
 				.ifPresent(line -> parts.add(line.host() + " lost its quorum"));
-		reset().ifPresent(boot -> parts.add(node() + " booted at " + Timeline.clock(boot.time())
+		reset().ifPresent(boot -> parts.add(node() + " booted at " + IncidentTimeline.clock(boot.time())
 				+ " without having shut down"));
 		// If all devices failed, that has a verdict of its own.
 		outage.first("fenced").filter(_ -> !outage.has(Outage.UNFENCED))
 				.flatMap(fenced -> outage.first("fence-device-failed").filter(failed -> failed.isBefore(fenced))
 						.map(failed -> failed.text() + ", so fencing ended only after "
-								+ Timeline.duration(fenced.time() - begin()))).ifPresent(parts::add);
-		new Recovery(this).text().ifPresent(parts::add);
-		boolean isOver = outage.end() < Timeline.NEVER;
+								+ IncidentTimeline.duration(fenced.time() - begin()))).ifPresent(parts::add);
+		new ServiceRecovery(this).text().ifPresent(parts::add);
+		boolean isOver = outage.end() < IncidentTimeline.NEVER;
 		parts.add(outage.back().isPresent() ? node() + " rejoined " + (outage.isCrash() ? "at "
-				+ Timeline.clock(outage.end()) : "after " + Timeline.duration(outage.end() - begin()))
+				+ IncidentTimeline.clock(outage.end()) : "after " + IncidentTimeline.duration(outage.end() - begin()))
 				: isOver && outage.waived().isPresent() ? "The cluster went on without " + node()
 				: isOver ? node() + " was lost again later" : node() + " has not rejoined in these logs");
-		return new Verdict.Course(begin(), outage.lastSign(), outage.end(), String.join("; ", parts) + ".", 1);
+		return new IncidentVerdict.Course(begin(), outage.lastSign(), outage.end(), String.join("; ", parts) + ".", 1);
 	}
 }

@@ -34,8 +34,8 @@ final class Outage {
 	private Logged back;
 	private Logged restart;
 	private Logged waived;
-	private long begin = Timeline.NEVER;
-	private long next = Timeline.NEVER;
+	private long begin = IncidentTimeline.NEVER;
+	private long next = IncidentTimeline.NEVER;
 	private boolean isCrash;
 
 	Outage(String node) {
@@ -173,13 +173,13 @@ final class Outage {
 		return Optional.ofNullable(restart);
 	}
 
-	/** {@link Timeline#NEVER} if it is not over. */
+	/** {@link IncidentTimeline#NEVER} if it is not over. */
 	long end() {
 		return back != null ? back.time() : next;
 	}
 
 	/** Until then, the node's lines are those of the run in which it was lost. */
 	long endOfRun() {
-		return Math.min(restart == null ? Timeline.NEVER : restart.time() - ECHO_MILLIS, end() + ECHO_MILLIS);
+		return Math.min(restart == null ? IncidentTimeline.NEVER : restart.time() - ECHO_MILLIS, end() + ECHO_MILLIS);
 	}
 }

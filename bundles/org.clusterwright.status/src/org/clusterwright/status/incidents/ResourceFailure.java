@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.text.VisibleText;
-import org.clusterwright.status.incidents.Fault.Trait;
+import org.clusterwright.status.incidents.EventRole.Trait;
 import org.clusterwright.status.logs.ErrorLines;
 import org.clusterwright.status.saved.SavedStatus;
 
@@ -23,7 +23,7 @@ import org.clusterwright.status.saved.SavedStatus;
  *
  * @param previous the result of its previous operation on this node; what the agent said before belongs to that one
  */
-record ResourceFailure(Timeline timeline, Logged line, String resource, Optional<Logged> previous) {
+record ResourceFailure(IncidentTimeline timeline, Logged line, String resource, Optional<Logged> previous) {
 	private static final long BESIDE_MILLIS = 180_000;
 	/** Pacemaker logs an agent's output after the result. */
 	private static final long OUTPUT_MILLIS = 2000;
@@ -76,8 +76,8 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		} + nodes;
 	}
 
-	Verdict.Subject subject() {
-		return new Verdict.Subject(node(), resource, timedOut() ? action() : "", false);
+	IncidentVerdict.Subject subject() {
+		return new IncidentVerdict.Subject(node(), resource, timedOut() ? action() : "", false);
 	}
 
 	private String result() {
@@ -91,7 +91,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	}
 
 	private long begin() {
-		return Math.max(time() - LogEvidence.BEFORE_MILLIS, previous.map(Logged::time).orElse(-Timeline.NEVER));
+		return Math.max(time() - LogEvidence.BEFORE_MILLIS, previous.map(Logged::time).orElse(-IncidentTimeline.NEVER));
 	}
 
 	/** A log without hosts gives its own name to all of its lines. */
@@ -108,8 +108,9 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 		String operation = "(?:" + Pattern.quote(line.word("node")) + "-)?" + Pattern.quote(resource)
 				+ "(?::[0-9]+)?[_:](?:probe|" + Pattern.quote(action()) + ")(?:_[0-9]+)?";
 		// Where the log has fractions of a second, what follows a failed check belongs to the recovery.
-		long end = time() % Timeline.MOMENT != 0 && line.host().equals(node()) && action().equals("monitor") ? time()
-				: time() + Timeline.MOMENT;
+		long end = time() % IncidentTimeline.MOMENT != 0 && line.host().equals(node()) && action().equals("monitor")
+				? time()
+				: time() + IncidentTimeline.MOMENT;
 		List<Logged> near = here(begin(), end).filter(other -> other.is("agent-said")
 				&& other.word("resource").equals(resource) && previous.filter(other::isBefore).isEmpty()).toList();
 		// Between two logs, the order within a second means nothing.
@@ -150,7 +151,8 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	private List<Logged> saidToRgmanager() {
 		long from = Math.max(begin(), time() - BESIDE_MILLIS);
 		// Agents of one type run side by side.
-		Clues neighbors = new Clues(timeline, node(), time(), timeline.by(node(), from, time() + BESIDE_MILLIS,
+		RankedLines neighbors =
+				new RankedLines(timeline, node(), time(), timeline.by(node(), from, time() + BESIDE_MILLIS,
 				"resource-failed").map(other -> other.word("name")).filter(name -> !line.word("name").contains(name)
 						&& line.is("resource-failed")).collect(Collectors.toSet()));
 		List<Logged> own = here(from, time()).filter(other -> other.program().equals(line.program())
@@ -191,10 +193,11 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 
 	/** @param nodes all on which it failed like this. The advice is for each, since a cleanup forgets them all. */
 	Cause cause(String nodes) {
-		Clues ranking = new Clues(timeline, node(), time(), terms());
-		List<Logged> clues = ranking.rank(timeline.between(Math.max(time() - Clues.WINDOW, action().equals("monitor")
+		RankedLines ranking = new RankedLines(timeline, node(), time(), terms());
+		List<Logged> clues =
+				ranking.rank(timeline.between(Math.max(time() - RankedLines.WINDOW, action().equals("monitor")
 				? begin() : time() - BESIDE_MILLIS), time()).filter(other -> other.isBefore(line)
-						|| other.severity().isProblem() && !Clues.isOfManager(other) && !isOfRgmanager()));
+						|| other.severity().isProblem() && !RankedLines.isOfManager(other) && !isOfRgmanager()));
 		Optional<Logged> beside = Stream.concat(here(time() - BESIDE_MILLIS, time()),
 				// The kernel reports a task only when it has hung for minutes.
 				timeline.by(node(), time(), time() + BESIDE_MILLIS, "hung-task")).filter(each -> hampers(each, ranking))
@@ -220,7 +223,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 					.with(clues.stream().filter(clue -> isAboutIt(clue, ranking)).toList());
 		}
 		Optional<Logged> named = clues.stream().filter(other -> other.host().equals(node()) && other.isError()
-				&& (ranking.names(other) || isOfOldAgent(other)) && !Clues.isOfManager(other)
+				&& (ranking.names(other) || isOfOldAgent(other)) && !RankedLines.isOfManager(other)
 				&& other.time() >= begin() && !other.isRoutine() && !isOfOtherAgent(other)).findFirst()
 				.or(() -> new LowerFaults(timeline, node(), time()).fullDisk());
 		if (beside.isPresent() || named.isPresent()) {
@@ -232,12 +235,12 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 					Stream.concat(beside.stream(), named.stream()).toList()).with(clues);
 		}
 		return Cause.unknown(kind, (symptom() + " " + (isUnitState() ? "Its own lines in the system log of " + node()
-				+ ", just before, would show why." : Clues.notShown(clues))).strip(),
+				+ ", just before, would show why." : RankedLines.notShown(clues))).strip(),
 				advice((timedOut() ? waiting() + " " : "") + search(nodes))).with(clues);
 	}
 
 	/** In a failover, other services fail and stop in the same second. */
-	private boolean isAboutIt(Logged clue, Clues ranking) {
+	private boolean isAboutIt(Logged clue, RankedLines ranking) {
 		return ranking.names(clue) || !isOfOtherAgent(clue)
 				&& (clue.host().equals(node()) || clue.host().equals(NodeNames.UNNAMED));
 	}
@@ -289,7 +292,7 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	}
 
 	/** A stop that Pacemaker has asked for ends with a result, which would be the previous one. */
-	private Optional<Logged> stoppedOutside(Clues ranking) {
+	private Optional<Logged> stoppedOutside(RankedLines ranking) {
 		return timeline.by(node(), begin(), time(), "unit-stopping").filter(stop -> action().equals("monitor")
 				&& previous.filter(stop::isBefore).isEmpty() && ranking.names(stop)
 				&& timeline.by(node(), stop.time(), time(), "service-stopped").noneMatch(done -> done.isBefore(line)))
@@ -303,8 +306,8 @@ record ResourceFailure(Timeline timeline, Logged line, String resource, Optional
 	}
 
 	/** A slow machine explains only a timeout, and a fault of something else explains nothing. */
-	private boolean hampers(Logged other, Clues ranking) {
-		return Fault.has(other, Trait.HAMPERS) && switch (other.kind()) {
+	private boolean hampers(Logged other, RankedLines ranking) {
+		return EventRole.has(other, Trait.HAMPERS) && switch (other.kind()) {
 			case "drbd-refused", "drbd-handler-broken", "split-brain" -> action().matches("promote|demote")
 					|| ranking.names(other);
 			case "out-of-memory", "paths-lost", "io-error", "gfs2-withdraw", "bond-dead", "nic-down" ->

@@ -40,7 +40,7 @@ final class ResourceHistory {
 		private Logged repeat;
 	}
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final List<SavedStatus> statuses;
 	private final Set<String> recorded = new HashSet<>();
 	private final List<Stretch> stretches = new ArrayList<>();
@@ -56,7 +56,7 @@ final class ResourceHistory {
 	private final Map<String, NavigableMap<Long, Logged>> works = new HashMap<>();
 	private final Map<String, NavigableMap<Long, Logged>> promotions = new HashMap<>();
 
-	ResourceHistory(Timeline timeline, List<SavedStatus> statuses) {
+	ResourceHistory(IncidentTimeline timeline, List<SavedStatus> statuses) {
 		this.statuses = statuses;
 		this.timeline = timeline;
 		timeline.all().stream().filter(line -> line.is("resource-failed")).forEach(line -> serviceOf(line)
@@ -73,7 +73,7 @@ final class ResourceHistory {
 	}
 
 	private void index(Map<String, NavigableMap<Long, Logged>> byResource, String... kinds) {
-		timeline.between(-Timeline.NEVER, Timeline.NEVER, kinds).forEach(line -> byResource
+		timeline.between(-IncidentTimeline.NEVER, IncidentTimeline.NEVER, kinds).forEach(line -> byResource
 				.computeIfAbsent(line.resource(), _ -> new TreeMap<>()).putIfAbsent(line.time(), line));
 	}
 
@@ -86,7 +86,7 @@ final class ResourceHistory {
 		// Pacemaker 1.1.7 does not record which operation it was.
 		String key = failure.action().equals("failure") ? place : place + " " + failure.action();
 		boolean isEcho = line.is(ECHOES) || line.is("service-failed") && failure.isOfRgmanager();
-		long since = line.time() - lastFailure.getOrDefault(key, -Timeline.NEVER);
+		long since = line.time() - lastFailure.getOrDefault(key, -IncidentTimeline.NEVER);
 		if (line.is("failure-recorded")) {
 			OptionalLong date = dateOf(failure);
 			if (!recorded.add(key + line.word("date"))
@@ -98,7 +98,7 @@ final class ResourceHistory {
 				return;
 			}
 		}
-		if (since <= (isEcho ? ECHO_MILLIS : Timeline.MOMENT) || line.is(ECHOES) && hasResultSoon(failure)) {
+		if (since <= (isEcho ? ECHO_MILLIS : IncidentTimeline.MOMENT) || line.is(ECHOES) && hasResultSoon(failure)) {
 			return;
 		}
 		lastFailure.put(key, line.time());
@@ -128,7 +128,8 @@ final class ResourceHistory {
 		stretch.failures.add(new ResourceFailure(timeline, repeat.at(date), resource, Optional.empty()));
 		stretch.repeat = repeat;
 		stretch.end = Optional.ofNullable((ResourceFailure.action(repeat).equals("promote") ? promotions : works)
-				.get(resource)).map(lines -> lines.ceilingEntry(date + Timeline.MOMENT)).map(Map.Entry::getValue)
+				.get(resource)).map(lines -> lines.ceilingEntry(date + IncidentTimeline.MOMENT))
+				.map(Map.Entry::getValue)
 				.orElse(null);
 		stretches.add(stretch);
 	}
@@ -146,9 +147,9 @@ final class ResourceHistory {
 		}
 		String[] begun = line.word("action").equals("stop") ? new String[] { "service-stopping" }
 				: new String[] { "service-starting", "service-recovering" };
-		return timeline.by(line.host(), line.time(), line.time() + Timeline.MOMENT, "service-failed")
+		return timeline.by(line.host(), line.time(), line.time() + IncidentTimeline.MOMENT, "service-failed")
 				.filter(line::isBefore).findFirst()
-				.or(() -> timeline.by(line.host(), line.time() - Clues.WINDOW, line.time(), begun)
+				.or(() -> timeline.by(line.host(), line.time() - RankedLines.WINDOW, line.time(), begun)
 						.filter(other -> other.isBefore(line) && !line.word("action").equals("status")
 								&& lastStart.getOrDefault(other.resource() + " " + other.host(), -1L) < other.time())
 						.max(Logged.ORDER))
@@ -184,7 +185,7 @@ final class ResourceHistory {
 	}
 
 	/** One for each operation and cause in a stretch. The lines that they rest on are added to those told. */
-	List<Verdict> verdicts(Set<Logged> told) {
+	List<IncidentVerdict> verdicts(Set<Logged> told) {
 		Simultaneous verdicts = new Simultaneous();
 		for (Stretch stretch : stretches) {
 			Map<String, List<ResourceFailure>> alike = new LinkedHashMap<>();
@@ -198,7 +199,8 @@ final class ResourceHistory {
 					Cause cause = failure.cause();
 					told.addAll(cause.lines());
 					// The same failure on a node whose log is missing is no news.
-					if (cause.certainty() != Verdict.Certainty.UNKNOWN || !lastKey.containsKey(failure.action())) {
+					if (cause.certainty() != IncidentVerdict.Certainty.UNKNOWN
+							|| !lastKey.containsKey(failure.action())) {
 						lastKey.put(failure.action(), failure.action() + cause.text().replaceAll("[0-9]+", ""));
 					}
 				}
@@ -210,7 +212,7 @@ final class ResourceHistory {
 		return verdicts.all();
 	}
 
-	private Verdict verdict(Stretch stretch, List<ResourceFailure> same) {
+	private IncidentVerdict verdict(Stretch stretch, List<ResourceFailure> same) {
 		ResourceFailure failure = same.getFirst();
 		String nodes = WordList.of(same.stream().map(ResourceFailure::node).distinct().toList());
 		Cause cause = failure.cause(nodes);
@@ -221,9 +223,9 @@ final class ResourceHistory {
 			cause = new Cause(cause.kind(), cause.certainty(), cause.text(), "Begin on " + unstopped.get().node()
 					+ ": it could not stop there, so that node may still hold it.", cause.lines(), cause.clues());
 		}
-		return cause.verdict(failure.what(nodes) + ".", failure.subject(), new Verdict.Course(failure.time(),
+		return cause.verdict(failure.what(nodes) + ".", failure.subject(), new IncidentVerdict.Course(failure.time(),
 				stretch.repeat == null ? same.getLast().time() : stretch.repeat.time(),
-				stretch.end == null ? Timeline.NEVER : stretch.end.time(),
+				stretch.end == null ? IncidentTimeline.NEVER : stretch.end.time(),
 				outcome(stretch, failure), same.size()), Stream.of(failure.line()));
 	}
 
@@ -239,10 +241,11 @@ final class ResourceHistory {
 							: failure.action().startsWith("migrate") ? "moved" : "worked") + " later.";
 		}
 		boolean isUntried = failure.action().equals("start")
-				&& lastStart.getOrDefault(failure.resource() + " " + failure.node(), -Timeline.NEVER) < failure.time();
+				&& lastStart.getOrDefault(failure.resource() + " " + failure.node(),
+				-IncidentTimeline.NEVER) < failure.time();
 		return "It " + (end.is("service-stopped") ? "stopped" : end.is("service-promoted") ? "was promoted" : "ran")
 				+ " on " + end.node() + " after "
-				+ Timeline.duration(end.time() - stretch.failures.getFirst().time())
+				+ IncidentTimeline.duration(end.time() - stretch.failures.getFirst().time())
 				+ (isUntried ? ", but has not started on " + failure.node() + " since." : ".");
 	}
 }

@@ -10,19 +10,20 @@ import java.util.stream.Stream;
  * @param target  the outage of the node that was to be fenced
  * @param restart the first line of the fencing node's next start
  */
-record SelfFencing(Timeline timeline, Outage target, Logged request, Logged restart) {
+record SelfFencing(IncidentTimeline timeline, Outage target, Logged request, Logged restart) {
 	static final String KIND = "fenced-itself";
 	/** Enough for a fence delay and a slow device. */
 	private static final long FENCING_MILLIS = 45_000;
 	private static final long BOOT_MILLIS = 5000;
 
-	static Optional<SelfFencing> of(Timeline timeline, NodeHistory nodes, Outage target) {
+	static Optional<SelfFencing> of(IncidentTimeline timeline, NodeHistory nodes, Outage target) {
 		Logged request = target.first("fencing").orElse(null);
 		if (request == null || request.host().equals(target.node)) {
 			return Optional.empty();
 		}
 		String node = request.host();
-		Logged restart = timeline.by(node, request.time() + BOOT_MILLIS, Timeline.NEVER, "booted", "corosync-started")
+		Logged restart = timeline.by(node, request.time() + BOOT_MILLIS, IncidentTimeline.NEVER, "booted",
+				"corosync-started")
 				.findFirst().orElse(null);
 		if (restart == null || nodes.isStopping(node, request.time() + BOOT_MILLIS)) {
 			return Optional.empty();
@@ -40,10 +41,10 @@ record SelfFencing(Timeline timeline, Outage target, Logged request, Logged rest
 	}
 
 	/** Without a later start, a node that is still off looks like a log that was cut. So this is only advice. */
-	static String doubt(Timeline timeline, Outage target) {
+	static String doubt(IncidentTimeline timeline, Outage target) {
 		return target.first("fencing").filter(request -> !request.host().equals(target.node) && !target.isFenced()
 				&& !target.has(Outage.UNFENCED)
-				&& !timeline.hasLogged(request.host(), request.time() + BOOT_MILLIS, Timeline.NEVER))
+				&& !timeline.hasLogged(request.host(), request.time() + BOOT_MILLIS, IncidentTimeline.NEVER))
 				.map(request -> " The log of " + request.host() + " ends as it fences " + target.node + ". If it went "
 						+ "down then, it may have fenced itself: check that the devices' addresses are not swapped.")
 				.orElse("");
@@ -51,8 +52,8 @@ record SelfFencing(Timeline timeline, Outage target, Logged request, Logged rest
 
 	/** Without the target's log, it may as well have been the quicker one. */
 	boolean isLikely() {
-		return timeline.hasLogged(target.node, -Timeline.NEVER / 2, request.time())
-				&& timeline.hasLogged(target.node, request.time() + BOOT_MILLIS, Timeline.NEVER);
+		return timeline.hasLogged(target.node, -IncidentTimeline.NEVER / 2, request.time())
+				&& timeline.hasLogged(target.node, request.time() + BOOT_MILLIS, IncidentTimeline.NEVER);
 	}
 
 	/** Whether this is the crash of the fencing node, which then needs no other verdict. */
@@ -60,7 +61,7 @@ record SelfFencing(Timeline timeline, Outage target, Logged request, Logged rest
 		return outage.isCrash() && outage.first().equals(restart);
 	}
 
-	Verdict verdict() {
+	IncidentVerdict verdict() {
 		String node = request.host();
 		String wrong = "the fence device of " + target.node + " switches the wrong machine, and " + node
 				+ " fenced itself.";
@@ -72,12 +73,12 @@ record SelfFencing(Timeline timeline, Outage target, Logged request, Logged rest
 				: Cause.unknown("unknown", "Its log breaks off at the request. Either " + target.node + " was running "
 						+ "and fenced it first, or " + wrong, "Add the whole log of " + target.node + ". " + check);
 		// That both are back repairs no device.
-		Optional<Logged> proof = timeline.by(node, restart.time(), Timeline.NEVER, "fenced")
+		Optional<Logged> proof = timeline.by(node, restart.time(), IncidentTimeline.NEVER, "fenced")
 				.filter(line -> line.node().equals(target.node)).findFirst();
-		Verdict.Course course = new Verdict.Course(request.time(), restart.time(),
-				proof.map(Logged::time).orElse(Timeline.NEVER), proof.isPresent() ? "A later fencing worked."
+		IncidentVerdict.Course course = new IncidentVerdict.Course(request.time(), restart.time(),
+				proof.map(Logged::time).orElse(IncidentTimeline.NEVER), proof.isPresent() ? "A later fencing worked."
 						: "These logs show no later fencing of " + target.node + " that worked.", 1);
 		return cause.verdict(node + " went down as it fenced " + target.node + ".",
-				new Verdict.Subject(node, "", "", !isLikely()), course, Stream.of(request, restart));
+				new IncidentVerdict.Subject(node, "", "", !isLikely()), course, Stream.of(request, restart));
 	}
 }

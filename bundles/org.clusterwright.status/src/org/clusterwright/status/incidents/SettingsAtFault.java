@@ -26,10 +26,10 @@ final class SettingsAtFault {
 
 	private final Configuration configuration;
 	private final ResourceGraph cib;
-	private final Verdict verdict;
+	private final IncidentVerdict verdict;
 	private final List<String> found = new ArrayList<>();
 
-	SettingsAtFault(Configuration configuration, Verdict verdict) {
+	SettingsAtFault(Configuration configuration, IncidentVerdict verdict) {
 		this.configuration = configuration;
 		this.verdict = verdict;
 		cib = configuration.cib();

@@ -19,7 +19,7 @@ import org.clusterwright.model.why.BlockKind;
 import org.clusterwright.model.why.Blocker;
 import org.clusterwright.model.why.Explanation;
 import org.clusterwright.status.ClusterStatus;
-import org.clusterwright.status.incidents.Verdict.Certainty;
+import org.clusterwright.status.incidents.IncidentVerdict.Certainty;
 import org.clusterwright.status.logs.LogMoment;
 import org.clusterwright.status.logs.LogSecrets;
 import org.clusterwright.status.saved.SavedStatus;
@@ -37,32 +37,33 @@ final class StatusVerdicts {
 			+ "|fencing-pending|fencing-failed";
 
 	private final List<SavedStatus> statuses;
-	private final Timeline timeline;
-	private final EvidenceSet dossier;
+	private final IncidentTimeline timeline;
+	private final EvidenceSet evidenceSet;
 	private final LastState last;
 
-	StatusVerdicts(EvidenceSet dossier, Timeline timeline, LastState last) {
+	StatusVerdicts(EvidenceSet evidenceSet, IncidentTimeline timeline, LastState last) {
 		this.last = last;
 		this.timeline = timeline;
-		statuses = SeveralStatuses.together(dossier.statuses);
-		this.dossier = dossier;
+		statuses = SeveralStatuses.together(evidenceSet.statuses);
+		this.evidenceSet = evidenceSet;
 	}
 
-	List<Verdict> joinedWith(List<Verdict> ofLogs) {
-		List<Verdict> verdicts = new ArrayList<>(ofLogs);
-		List<Verdict> own = new ArrayList<>();
+	List<IncidentVerdict> joinedWith(List<IncidentVerdict> ofLogs) {
+		List<IncidentVerdict> verdicts = new ArrayList<>(ofLogs);
+		List<IncidentVerdict> own = new ArrayList<>();
 		Set<String> said = new HashSet<>();
 		for (SavedStatus status : statuses) {
 			for (SavedStatus.Problem problem : status.problems()) {
-				Optional<Verdict> same = verdicts.reversed().stream().filter(each -> isSame(each, problem, status))
+				Optional<IncidentVerdict> same = verdicts.reversed().stream()
+						.filter(each -> isSame(each, problem, status))
 						.findFirst();
-				Optional<Verdict> cause = verdicts.reversed().stream().filter(each -> causes(each, problem))
+				Optional<IncidentVerdict> cause = verdicts.reversed().stream().filter(each -> causes(each, problem))
 						.findFirst();
 				boolean hasEnded = !problem.isOver() && last.hasEnded(problem, status);
 				if (same.isPresent() && problem.isCauseShown() && same.get().certainty() == Certainty.UNKNOWN) {
 					verdicts.set(verdicts.indexOf(same.get()), verdict(problem).with(same.get().course()));
 				} else if (same.isPresent() || cause.isPresent() && !hasEnded) {
-					Verdict told = same.orElseGet(cause::get);
+					IncidentVerdict told = same.orElseGet(cause::get);
 					verdicts.set(verdicts.indexOf(told), hasEnded ? told : withStatus(told, problem));
 				} else if (ofLogs.stream().noneMatch(each -> outdates(each, status, problem))
 						&& said.add(problem.what())) {
@@ -73,14 +74,14 @@ final class StatusVerdicts {
 			}
 		}
 		verdicts.addAll(own);
-		dossier.live.filter(live -> verdicts.stream().noneMatch(each -> !each.isOver() && explains(each, live)))
+		evidenceSet.live.filter(live -> verdicts.stream().noneMatch(each -> !each.isOver() && explains(each, live)))
 				.flatMap(StatusVerdicts::worst).ifPresent(verdicts::add);
 		return verdicts;
 	}
 
 	/** The logs tell how it began, and the status how it stands. Neither replaces the other. */
-	private static Verdict withStatus(Verdict told, SavedStatus.Problem problem) {
-		Verdict.Course course = told.course();
+	private static IncidentVerdict withStatus(IncidentVerdict told, SavedStatus.Problem problem) {
+		IncidentVerdict.Course course = told.course();
 		if (told.isOver() || problem.isOver() || (told.what() + course.outcome()).contains(problem.what())) {
 			return told;
 		}
@@ -91,17 +92,17 @@ final class StatusVerdicts {
 		String outcome = course.outcome().replaceFirst("These logs do not show that it [a-z ]+\\.", "")
 				+ (course.outcome().contains(SHOWS) ? " " : " " + SHOWS) + problem.what()
 				+ (problem.isCauseShown() && told.certainty() != Certainty.SHOWN ? " " + problem.cause() : "");
-		return told.withAdvice(advice).with(new Verdict.Course(course.begin(), course.end(), course.over(),
+		return told.withAdvice(advice).with(new IncidentVerdict.Course(course.begin(), course.end(), course.over(),
 				outcome.strip(), course.times()));
 	}
 
-	private static boolean explains(Verdict verdict, ClusterStatus live) {
+	private static boolean explains(IncidentVerdict verdict, ClusterStatus live) {
 		return live.down().isEmpty() || verdict.subject().resource().isEmpty() || verdict.subject().isMembership()
 				|| live.state().condition(verdict.subject().resource()).equals(Optional.of(Condition.DOWN));
 	}
 
 	/** The logs need not show an error for what is wrong now, as with a ban. */
-	private static Optional<Verdict> worst(ClusterStatus live) {
+	private static Optional<IncidentVerdict> worst(ClusterStatus live) {
 		return live.causes().stream().filter(cause -> cause.severity() == Severity.ERROR || !live.down().isEmpty())
 				.findFirst().map(cause -> verdict(new SavedStatus.Problem(cause.code(), "", "",
 						live.down().isEmpty() ? cause.says() + "."
@@ -126,7 +127,7 @@ final class StatusVerdicts {
 	/** A report often has a full status beside the short one. */
 	private boolean lacksInstances(SavedStatus status) {
 		return status.unlisted() > 0 && statuses.stream().noneMatch(other -> other.state().listsStopped()
-				&& other.time().orElse(0) >= status.time().orElse(0) - Clues.WINDOW);
+				&& other.time().orElse(0) >= status.time().orElse(0) - RankedLines.WINDOW);
 	}
 
 	Stream<String> notChecked() {
@@ -144,7 +145,7 @@ final class StatusVerdicts {
 	}
 
 	/** The CIB may show that what is stopped beside a failed resource has a cause of its own. */
-	private Optional<Verdict> apartFrom(SavedStatus.Problem failure) {
+	private Optional<IncidentVerdict> apartFrom(SavedStatus.Problem failure) {
 		List<String> apart = failure.stopped().stream().filter(_ -> !failure.isOver() && !failure.resource().isEmpty()
 				&& !failure.kind().equals("stopped")).limit(MOST_ASKED).filter(id -> !chains(id).isEmpty()
 						&& chains(id).stream().map(chain -> chain.cause().kind())
@@ -155,12 +156,12 @@ final class StatusVerdicts {
 	}
 
 	private List<Explanation.Chain> chains(String id) {
-		return dossier.cib().flatMap(known -> known.why(id, Optional.empty()))
+		return evidenceSet.cib().flatMap(known -> known.why(id, Optional.empty()))
 				.filter(why -> !why.isInService() && why.doubt().isEmpty()).map(Explanation::chains).orElse(List.of());
 	}
 
 	/** What a status does not show of a resource, the CIB or the logs may. */
-	private Verdict explained(Verdict bare, SavedStatus.Problem problem) {
+	private IncidentVerdict explained(IncidentVerdict bare, SavedStatus.Problem problem) {
 		String resource = bare.subject().resource();
 		// A status names a ban, but only the CIB has its rule.
 		boolean hasRule = problem.quotesBan() && !chains(resource).isEmpty();
@@ -172,8 +173,8 @@ final class StatusVerdicts {
 		Set<Blocker> seen = new HashSet<>();
 		List<Explanation.Chain> chains = stopped.stream().flatMap(id -> chains(id).stream())
 				.filter(chain -> seen.add(chain.cause())).toList();
-		List<String> bans = stopped.stream().filter(id -> !dossier.bans(id).isEmpty())
-				.map(id -> id + " is banned from " + WordList.of(dossier.bans(id)) + ".").toList();
+		List<String> bans = stopped.stream().filter(id -> !evidenceSet.bans(id).isEmpty())
+				.map(id -> id + " is banned from " + WordList.of(evidenceSet.bans(id)) + ".").toList();
 		if (chains.isEmpty() && !bans.isEmpty()) {
 			return revised(bare, Certainty.SUGGESTED, VisibleText.of(String.join(" ", bans)),
 					"Remove the bans that are no longer needed.", List.of());
@@ -183,18 +184,19 @@ final class StatusVerdicts {
 					.map(Explanation.Chain::text).collect(Collectors.joining(". Also, ", "By the CIB, ", "."))),
 					chains.getFirst().cause().advice(), List.of());
 		}
-		if (bare.kind().equals("stopped") && dossier.resources().filter(cib -> lacksLocation(cib, resource))
+		if (bare.kind().equals("stopped") && evidenceSet.resources().filter(cib -> lacksLocation(cib, resource))
 				.isPresent()) {
 			return revised(bare, Certainty.SUGGESTED, "With symmetric-cluster=false, it runs only where a location "
 					+ "constraint allows it, and these files have none for it.",
 					"Add a location constraint for each node that may run it.", List.of());
 		}
-		Clues ranking = new Clues(timeline, timeline.names().of(bare.subject().node()), bare.time(),
+		RankedLines ranking = new RankedLines(timeline, timeline.names().of(bare.subject().node()), bare.time(),
 				Set.of(resource.toLowerCase(Locale.ROOT)));
 		// The time of a failure may be that at which its operation began.
 		List<Logged> named = Cause.firstAndLast((bare.time() == 0 ? timeline.all().stream()
-				: timeline.between(bare.time() - Clues.WINDOW, bare.time() + Clues.WINDOW))
-				.filter(line -> bare.kind().endsWith("-failed") && line.severity().isProblem() && Clues.mayTell(line)
+				: timeline.between(bare.time() - RankedLines.WINDOW, bare.time() + RankedLines.WINDOW))
+				.filter(line -> bare.kind().endsWith("-failed") && line.severity().isProblem()
+				&& RankedLines.mayTell(line)
 						&& ranking.names(line)));
 		return named.isEmpty() ? bare : revised(bare, Certainty.SUGGESTED, "The log says of it: "
 				+ named.stream().map(Logged::message).collect(Collectors.joining(" / ")),
@@ -208,13 +210,14 @@ final class StatusVerdicts {
 						.equals("rsc_location") && names.contains(constraint.value("rsc").orElse(id)));
 	}
 
-	private static Verdict revised(Verdict bare, Certainty certainty, String cause, String advice, List<Logged> lines) {
-		return new Verdict(bare.kind(), bare.what(), certainty, cause, advice, bare.subject(), bare.course(),
+	private static IncidentVerdict revised(IncidentVerdict bare, Certainty certainty, String cause, String advice,
+			List<Logged> lines) {
+		return new IncidentVerdict(bare.kind(), bare.what(), certainty, cause, advice, bare.subject(), bare.course(),
 				Stream.concat(Logged.quotes(lines.stream()).stream(), bare.quotes().stream()).toList(), List.of());
 	}
 
 	/** Whether the problem is an effect of the incident, and so is told with it. */
-	private static boolean causes(Verdict verdict, SavedStatus.Problem problem) {
+	private static boolean causes(IncidentVerdict verdict, SavedStatus.Problem problem) {
 		return !verdict.isOver() && switch (problem.kind()) {
 			case "replication" -> verdict.kind().matches("split-brain|drbd-.*|disk") && !problem.isCauseShown();
 			case "quorum-lost", "network" -> verdict.subject().isMembership();
@@ -224,17 +227,17 @@ final class StatusVerdicts {
 	}
 
 	/** A status from the middle of a node's incident shows only what the logs then tell to its end. */
-	private boolean outdates(Verdict verdict, SavedStatus status, SavedStatus.Problem problem) {
-		long time = timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER));
+	private boolean outdates(IncidentVerdict verdict, SavedStatus status, SavedStatus.Problem problem) {
+		long time = timeline.inYearOfLogs(status.time().orElse(IncidentTimeline.NEVER));
 		boolean isOfIncident = problem.kind().matches(OF_ABSENCE) || last.hasEnded(problem, status);
 		return verdict.subject().isMembership() && isOfIncident && time >= verdict.time()
 				&& time < (verdict.isOver() ? verdict.course().over() : verdict.end());
 	}
 
-	private boolean isSame(Verdict verdict, SavedStatus.Problem problem, SavedStatus status) {
-		Verdict.Subject subject = verdict.subject();
+	private boolean isSame(IncidentVerdict verdict, SavedStatus.Problem problem, SavedStatus status) {
+		IncidentVerdict.Subject subject = verdict.subject();
 		boolean fitsInTime = problem.isOver() || !verdict.isOver()
-				|| timeline.inYearOfLogs(status.time().orElse(Timeline.NEVER)) < verdict.course().over();
+				|| timeline.inYearOfLogs(status.time().orElse(IncidentTimeline.NEVER)) < verdict.course().over();
 		if (!problem.resource().isEmpty()) {
 			return fitsInTime && problem.resource().equals(subject.resource())
 					&& (problem.kind().equals(verdict.kind()) || (verdict.kind().equals(FailedProbes.KIND)
@@ -245,13 +248,14 @@ final class StatusVerdicts {
 				|| isSameNode && subject.isMembership() && problem.kind().equals("node-lost"));
 	}
 
-	private static Verdict verdict(SavedStatus.Problem problem) {
+	private static IncidentVerdict verdict(SavedStatus.Problem problem) {
 		long time = problem.time().orElse(0);
-		return new Verdict(problem.kind(), problem.what(), problem.isCauseShown() ? Certainty.SHOWN : Certainty.UNKNOWN,
+		return new IncidentVerdict(problem.kind(), problem.what(), problem.isCauseShown() ? Certainty.SHOWN
+				: Certainty.UNKNOWN,
 				problem.cause(),
 				problem.advice(Remedy.of(List.of(problem.cause()), problem.action())),
-				new Verdict.Subject(problem.node(), problem.resource(), "", false),
-				new Verdict.Course(time, time, problem.isOver() ? time : Timeline.NEVER, "", 1),
-				problem.lines().stream().map(line -> new Verdict.Quote(line, -1)).toList(), List.of());
+				new IncidentVerdict.Subject(problem.node(), problem.resource(), "", false),
+				new IncidentVerdict.Course(time, time, problem.isOver() ? time : IncidentTimeline.NEVER, "", 1),
+				problem.lines().stream().map(line -> new IncidentVerdict.Quote(line, -1)).toList(), List.of());
 	}
 }

@@ -16,7 +16,7 @@ import org.clusterwright.status.logs.Severity;
  * few lines, somebody has picked those for a reason, however many others there are. Otherwise only errors count, and
  * only if nothing has worked since.
  */
-record StrayErrors(Timeline timeline, NodeHistory nodes) {
+record StrayErrors(IncidentTimeline timeline, NodeHistory nodes) {
 	private static final int MOST = 5;
 	private static final int MOST_IN_EXCERPT = 80;
 	private static final int MOST_LOOKED_AT = 500;
@@ -24,12 +24,13 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 	/** Pacemaker logs some of its refusals as mere information. */
 	private static final Pattern REFUSAL = Pattern.compile("(?i)\\b(?:cannot|can not|could not|unable to|failed)\\b");
 
-	List<Verdict.Quote> beside(List<Verdict> verdicts, long since, long until) {
+	List<IncidentVerdict.Quote> beside(List<IncidentVerdict> verdicts, long since, long until) {
 		boolean isShort = timeline.between(since, until).count() <= MOST_IN_EXCERPT;
 		boolean isExcerpt = timeline.between(since, until).filter(Logged::isOfCluster).count() <= MOST_IN_EXCERPT;
 		// An incident accounts for what is logged around it, but not for what comes after its end.
-		long told = verdicts.stream().filter(each -> !isExcerpt || each.certainty() != Verdict.Certainty.UNKNOWN)
-				.mapToLong(each -> Math.max(each.end(), each.course().over()) + Clues.WINDOW).max().orElse(since);
+		long told = verdicts.stream()
+				.filter(each -> !isExcerpt || each.certainty() != IncidentVerdict.Certainty.UNKNOWN)
+				.mapToLong(each -> Math.max(each.end(), each.course().over()) + RankedLines.WINDOW).max().orElse(since);
 		Set<String> quoted = verdicts.stream().flatMap(verdict -> verdict.lines().stream()).collect(Collectors.toSet());
 		long from = timeline.between(since, until, "service-started", "service-watched", "service-promoted",
 				"node-back").filter(_ -> !isExcerpt).mapToLong(line -> line.time() + 1).max()
@@ -47,8 +48,8 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 		return Logged.quotes(Stream.concat(errors.stream().limit(1).flatMap(this::leadIn), errors.stream()));
 	}
 
-	static String advice(List<Verdict.Quote> unusual) {
-		return Remedy.of(unusual.stream().limit(2).map(Verdict.Quote::text))
+	static String advice(List<IncidentVerdict.Quote> unusual) {
+		return Remedy.of(unusual.stream().limit(2).map(IncidentVerdict.Quote::text))
 				.orElse("If something is wrong, begin with the first of them.") + " Whole logs of all nodes, and the "
 				+ "output of \"crm_mon -1rf\" or \"clustat\", would show what came of it.";
 	}
@@ -56,7 +57,7 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 	/** Every kernel complains about its hardware as it starts. */
 	private boolean isOfBoot(Logged line) {
 		return line.program().equals("kernel") && !line.isOfClusterOrStorage() && timeline
-				.by(line.host(), line.time() - NEAR_MILLIS, line.time() + Timeline.MOMENT, "booted").findAny()
+				.by(line.host(), line.time() - NEAR_MILLIS, line.time() + IncidentTimeline.MOMENT, "booted").findAny()
 				.isPresent();
 	}
 
@@ -68,13 +69,13 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 	}
 
 	private boolean standsOut(Logged line, boolean isExcerpt) {
-		if (Fault.has(line, Fault.Trait.FOLLOWS) || line.is("no-fencing", "cannot-fence", "system-stopping")
+		if (EventRole.has(line, EventRole.Trait.FOLLOWS) || line.is("no-fencing", "cannot-fence", "system-stopping")
 				|| nodes.isAnyStopping(line.time()) && !(isExcerpt && line.isError())) {
 			return false;
 		} else if (!isExcerpt) {
-			return Clues.mayTell(line) && line.isError() && OtherProblems.isWatched(line.program());
+			return RankedLines.mayTell(line) && line.isError() && OtherProblems.isWatched(line.program());
 		}
-		return Clues.mayTell(line) && (line.severity().isProblem() || Fault.of(line).isPresent()
+		return RankedLines.mayTell(line) && (line.severity().isProblem() || EventRole.of(line).isPresent()
 				|| line.is("agent-printed"))
 				|| line.is("threshold-reached") || line.kind().isEmpty() && line.isOfCluster()
 						&& REFUSAL.matcher(line.message()).find();
@@ -82,8 +83,8 @@ record StrayErrors(Timeline timeline, NodeHistory nodes) {
 
 	/** Syslog drops the severity, so the real first error may be the line before. */
 	private Stream<Logged> leadIn(Logged first) {
-		return timeline.by(first.host(), first.time() - Timeline.MOMENT, first.time())
+		return timeline.by(first.host(), first.time() - IncidentTimeline.MOMENT, first.time())
 				.filter(line -> line.isBefore(first)).max(Logged.ORDER).stream()
-				.filter(line -> line.program().equals(first.program()) && Clues.mayTell(line));
+				.filter(line -> line.program().equals(first.program()) && RankedLines.mayTell(line));
 	}
 }

@@ -29,20 +29,20 @@ public final class Verdicts {
 	private static final int MOST_NAMED = 4;
 	private static final int MOST_CAUSES = 3;
 
-	private final Timeline timeline;
+	private final IncidentTimeline timeline;
 	private final NodeHistory nodes;
 	private final ResourceHistory resources;
 	private final List<NodeIncident> incidents;
-	private final List<Verdict> verdicts = new ArrayList<>();
-	private final Map<Verdict, Long> blocking = new HashMap<>();
+	private final List<IncidentVerdict> verdicts = new ArrayList<>();
+	private final Map<IncidentVerdict, Long> blocking = new HashMap<>();
 	/** A line that is the cause in one verdict gets no other. */
 	private final Set<Logged> told = new HashSet<>();
 	private final Map<String, List<Logged>> fencings = new HashMap<>();
 
-	private Verdicts(EvidenceSet dossier) {
-		timeline = new Timeline(dossier.logs, dossier.configuration, dossier.agents());
+	private Verdicts(EvidenceSet evidenceSet) {
+		timeline = new IncidentTimeline(evidenceSet.logs, evidenceSet.configuration, evidenceSet.agents());
 		nodes = new NodeHistory(timeline);
-		resources = new ResourceHistory(timeline, dossier.statuses);
+		resources = new ResourceHistory(timeline, evidenceSet.statuses);
 		List<Outage> outages = new ArrayList<>(nodes.outages());
 		for (Outage outage : nodes.outages()) {
 			SelfFencing.of(timeline, nodes, outage).ifPresent(own -> {
@@ -54,13 +54,13 @@ public final class Verdicts {
 		incidents = NodeIncident.of(timeline, outages);
 		incidents.forEach(this::judge);
 		verdicts.addAll(resources.verdicts(told));
-		verdicts.addAll(new FailedProbes(timeline, dossier).verdicts());
+		verdicts.addAll(new FailedProbes(timeline, evidenceSet).verdicts());
 		verdicts.addAll(new FaultHistory(timeline, nodes).verdicts(told));
 		nodes.outages().forEach(outage -> alone(outage).ifPresent(verdicts::add));
 		if (verdicts.isEmpty()) {
 			agentError().ifPresent(verdicts::add);
 		}
-		verdicts.addAll(new LastingComplaints(timeline).beside(verdicts));
+		verdicts.addAll(new PersistentErrors(timeline).beside(verdicts));
 		// What keeps services down now comes before what led to it.
 		verdicts.sort(Comparator.comparingLong(each -> blocking.getOrDefault(each, each.time())));
 	}
@@ -75,31 +75,32 @@ public final class Verdicts {
 		return of(new EvidenceSet(evidence, configuration, since, until));
 	}
 
-	static Diagnosis of(EvidenceSet dossier) {
-		Verdicts all = new Verdicts(dossier);
-		long to = Math.min(dossier.until, Timeline.NEVER);
-		LastState last = new LastState(dossier, all.timeline, all.nodes, to);
-		List<Verdict> ofLogs = new FirstErrors(all.timeline, all.nodes).addTo(all.verdicts).stream()
-				.filter(each -> each.end() >= dossier.since && each.time() <= to)
-				.map(new OwnWork(all.timeline)::notedIn).toList();
-		StatusVerdicts statuses = new StatusVerdicts(dossier, all.timeline, last);
-		List<Verdict> verdicts = statuses.joinedWith(ofLogs.stream()
+	static Diagnosis of(EvidenceSet evidenceSet) {
+		Verdicts all = new Verdicts(evidenceSet);
+		long to = Math.min(evidenceSet.until, IncidentTimeline.NEVER);
+		LastState last = new LastState(evidenceSet, all.timeline, all.nodes, to);
+		List<IncidentVerdict> ofLogs = new FirstErrors(all.timeline, all.nodes).addTo(all.verdicts).stream()
+				.filter(each -> each.end() >= evidenceSet.since && each.time() <= to)
+				.map(new LoggedChanges(all.timeline)::notedIn).toList();
+		StatusVerdicts statuses = new StatusVerdicts(evidenceSet, all.timeline, last);
+		List<IncidentVerdict> verdicts = statuses.joinedWith(ofLogs.stream()
 				.filter(each -> !last.isUnsimulated(each.subject().resource())).map(last::revised)
 				.map(last::withoutDoneCleanup).map(last::withFatalFailure).toList());
-		List<Verdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes).beside(ofLogs, dossier.since, to)
+		List<IncidentVerdict.Quote> unusual = new StrayErrors(all.timeline, all.nodes)
+				.beside(ofLogs, evidenceSet.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
-		new ConfigurationVerdicts(dossier).addTo(verdicts);
+		new ConfigurationVerdicts(evidenceSet).addTo(verdicts);
 		List<String> standing = Stream.of(all.outOfService(last, to), all.endOfLogs(to), all.timeline.skews(),
-				statuses.summaries(), statuses.notChecked(), dossier.live.map(Verdicts::now).stream())
+				statuses.summaries(), statuses.notChecked(), evidenceSet.live.map(Verdicts::now).stream())
 				.flatMap(sentences -> sentences).toList();
-		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && dossier.saved.isPresent()
+		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && evidenceSet.saved.isPresent()
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
 				unusual, StrayErrors.advice(unusual),
-				all.incidents.stream().map(Recovery::new).flatMap(Recovery::starts).toList(),
+				all.incidents.stream().map(ServiceRecovery::new).flatMap(ServiceRecovery::starts).toList(),
 				last.in(Condition.DOWN), last.in(Condition.STOPPED), last.nodes(), statuses.gaps(),
-				new Moves(all.timeline, all.incidents, to).since(dossier.since));
-		return !dossier.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
+				new Moves(all.timeline, all.incidents, to).since(evidenceSet.since));
+		return !evidenceSet.logs.hasDropped() ? diagnosis : diagnosis.with("Only the last " + LogEvidence.MOST_EVENTS
 				+ " events were judged; choose an earlier end to see the ones before.");
 	}
 
@@ -140,14 +141,14 @@ public final class Verdicts {
 		resources.failures(incident.begin() - LEAD_MILLIS, outage.lastSign()).filter(each -> each.action()
 				.equals("monitor") && timeline.names().of(each.resource()).equals(incident.node()))
 				.forEach(each -> told.add(each.line()));
-		Optional<Verdict> failure = fencing.failure()
+		Optional<IncidentVerdict> failure = fencing.failure()
 				.map(verdict -> fencing.isOfLastNode(nodes) ? fencing.ofLastNode(verdict, finding) : verdict);
-		List<Verdict> urgent = Stream.concat(fencing.toldOfOwnFencing().stream(),
+		List<IncidentVerdict> urgent = Stream.concat(fencing.toldOfOwnFencing().stream(),
 				failure.filter(_ -> !outage.isFenced()).stream()).toList();
 		verdicts.addAll(urgent);
 		urgent.forEach(verdict -> blocking.put(verdict, incident.begin() - LEAD_MILLIS));
 		if (urgent.isEmpty() || incident.wasMissed() || !finding.cause().kind().matches("unknown|requested")) {
-			Verdict loss = incident.verdict(finding.what(), finding.cause(), finding.subject());
+			IncidentVerdict loss = incident.verdict(finding.what(), finding.cause(), finding.subject());
 			verdicts.add(incident.mirrors().isEmpty()
 					? loss.withAdvice(loss.advice() + SelfFencing.doubt(timeline, outage)) : loss);
 		}
@@ -166,60 +167,65 @@ public final class Verdicts {
 		}
 		// It is over once the node has stayed for longer than two of its rounds took.
 		long twoRounds = fenced.time() - times.get(times.size() - LOOP_TIMES).time();
-		Verdict.Course last = incident.course();
-		boolean isOver = last.isOver() && timeline.end(Timeline.NEVER).orElse(0) - last.over() > twoRounds;
+		IncidentVerdict.Course last = incident.course();
+		boolean isOver = last.isOver() && timeline.end(IncidentTimeline.NEVER).orElse(0) - last.over() > twoRounds;
 		String node = incident.node();
-		Verdict.Course course = new Verdict.Course(times.getFirst().time(), last.end(),
-				isOver ? last.over() : Timeline.NEVER,
+		IncidentVerdict.Course course = new IncidentVerdict.Course(times.getFirst().time(), last.end(),
+				isOver ? last.over() : IncidentTimeline.NEVER,
 				last.outcome() + (isOver ? "" : " Nothing shows that the cause is gone."), 1);
 		verdicts.removeIf(each -> each.kind().equals(FENCE_LOOP) && each.subject().node().equals(node)
 				&& each.end() >= course.begin());
-		Verdict loop = Cause.suggested(FENCE_LOOP, "It meets the same fault each time that it joins."
+		IncidentVerdict loop = Cause.suggested(FENCE_LOOP, "It meets the same fault each time that it joins."
 				+ (finding.cause().isShown() ? " " + finding.what() + ". " + finding.cause().text() : ""), "First keep "
 				+ node + " out: leave it off, or keep the cluster from starting at boot there. Then fix the fault.",
 				List.of()).verdict("Fence loop: " + node + " was fenced " + times.size() + " times in an hour, each "
-						+ "time in the same way.", Verdict.Subject.ofNode(node), course, Stream.of(fenced));
+						+ "time in the same way.", IncidentVerdict.Subject.ofNode(node), course, Stream.of(fenced));
 		verdicts.replaceAll(each -> each.kind().equals(kind) && each.end() == last.end()
 				? each.with(course.from(each.time())) : each);
 		verdicts.add(loop);
-		blocking.put(loop, course.begin() - Clues.WINDOW);
+		blocking.put(loop, course.begin() - RankedLines.WINDOW);
 	}
 
 	/** A node that starts again and never meets the others need not log any error. */
-	private Optional<Verdict> alone(Outage outage) {
-		return outage.restart().filter(start -> outage.end() == Timeline.NEVER && verdicts.stream()
+	private Optional<IncidentVerdict> alone(Outage outage) {
+		return outage.restart().filter(start -> outage.end() == IncidentTimeline.NEVER && verdicts.stream()
 				.noneMatch(each -> each.time() >= start.time() && each.subject().node().equals(outage.node)))
-				.flatMap(start -> timeline.by(outage.node, start.time(), Timeline.NEVER, "members").max(Logged.ORDER))
-				.filter(line -> line.ids().size() == 1 && !nodes.isAnyStopping(line.time() + Clues.WINDOW)
-						&& timeline.hasLogged(outage.node, line.time() + Clues.WINDOW, Timeline.NEVER))
+				.flatMap(start -> timeline.by(outage.node, start.time(), IncidentTimeline.NEVER, "members")
+				.max(Logged.ORDER))
+				.filter(line -> line.ids().size() == 1 && !nodes.isAnyStopping(line.time() + RankedLines.WINDOW)
+						&& timeline.hasLogged(outage.node, line.time() + RankedLines.WINDOW, IncidentTimeline.NEVER))
 				.map(line -> {
-					List<Logged> clues = new Clues(timeline, outage.node, line.time(), Set.of())
-							.rank(timeline.between(line.time(), line.time() + Clues.WINDOW));
-					return Cause.unknown("network", Clues.notShown(clues), "If the others run, compare corosync.conf "
+					List<Logged> clues = new RankedLines(timeline, outage.node, line.time(), Set.of())
+							.rank(timeline.between(line.time(), line.time() + RankedLines.WINDOW));
+					return Cause.unknown("network", RankedLines.notShown(clues),
+							"If the others run, compare corosync.conf "
 							+ "and the key, and check \"corosync-cfgtool -s\" and the firewall.").with(clues)
-							.verdict(outage.node + " started again, but sees no other node.", Verdict.Subject
-									.ofNode(outage.node), new Verdict.Course(line.time(), line.time(), Timeline.NEVER,
+							.verdict(outage.node + " started again, but sees no other node.", IncidentVerdict.Subject
+									.ofNode(outage.node),
+									new IncidentVerdict.Course(line.time(), line.time(), IncidentTimeline.NEVER,
 											"", 1), Stream.of(line));
 				});
 	}
 
 	/** An excerpt may lack the result. But an agent also logs errors when a probe finds its resource stopped. */
-	private Optional<Verdict> agentError() {
+	private Optional<IncidentVerdict> agentError() {
 		Set<String> working = timeline.all().stream().filter(line -> line.is("service-started", "service-watched",
 				"service-stopped")).map(Logged::resource).collect(Collectors.toSet());
 		return timeline.all().stream().filter(line -> line.is("agent-said") && !working.contains(line.word("resource")))
-				.filter(line -> timeline.between(line.time() - Clues.WINDOW, line.time(), "node-back", "shutdown")
+				.filter(line -> timeline.between(line.time() - RankedLines.WINDOW, line.time(), "node-back", "shutdown")
 						.findAny().isEmpty()).findFirst().map(line -> {
 					String resource = line.word("resource");
-					Logged last = timeline.by(line.host(), line.time(), line.time() + Clues.WINDOW, "agent-said")
+					Logged last = timeline.by(line.host(), line.time(), line.time() + RankedLines.WINDOW, "agent-said")
 							.filter(other -> other.word("resource").equals(resource)).max(Logged.ORDER).orElse(line);
 					Cause own = new ResourceFailure(timeline, last, resource, Optional.empty()).cause();
 					return new Cause("agent-error", own.certainty(), own.text(), Remedy.of(own.lines())
 							.or(() -> Remedy.of(own.clues())).orElse("Look into that on " + line.host() + ".")
 							+ " \"crm_mon -1rf\" shows whether the resource has failed.", own.lines(), own.clues())
 							.verdict("The agent of " + resource + " reported an error on " + line.host() + ".",
-									new Verdict.Subject(line.host(), resource, "", false), new Verdict.Course(
-											line.time(), last.time(), Timeline.NEVER, "No result is logged.", 1),
+									new IncidentVerdict.Subject(line.host(), resource, "", false),
+									new IncidentVerdict.Course(
+											line.time(), last.time(), IncidentTimeline.NEVER, "No result is logged.",
+											1),
 									Stream.of(line));
 				});
 	}

@@ -27,7 +27,7 @@ final class UntidyLog extends InputStream {
 	private static final int MAX_PIECES = 20;
 
 	private final Reader in;
-	private final PastedLines lines;
+	private final PastedLogLines lines;
 	private final char lineEnd;
 	private byte[] text = {};
 	private int at;
@@ -38,16 +38,17 @@ final class UntidyLog extends InputStream {
 	UntidyLog(InputStream saved, byte[] head, boolean isNamed) {
 		in = new BufferedReader(new InputStreamReader(saved, TextBytes.of(head).charset()));
 		lineEnd = endsLinesWithReturn(head) ? '\r' : '\n';
-		lines = new PastedLines(decode(head).lines().toList(), isNamed);
+		lines = new PastedLogLines(decode(head).lines().toList(), isNamed);
 	}
 
 	static boolean isOne(byte[] head, boolean isNamed) {
 		// Zero bytes are dropped, which makes UTF-16 without a mark readable too.
-		boolean isRecoded = TextBytes.of(head).isMarked() || head.length > 1 && head[1] == 0 || endsLinesWithReturn(head);
+		boolean isRecoded = TextBytes.of(head).isMarked() || head.length > 1 && head[1] == 0
+				|| endsLinesWithReturn(head);
 		String text = decode(head);
 		isRecoded |= new String(head, StandardCharsets.UTF_8).lines().anyMatch(line -> !plain(line).equals(line));
 		List<String> all = text.replace("\0", "").lines().toList();
-		PastedLines lines = new PastedLines(all, isNamed);
+		PastedLogLines lines = new PastedLogLines(all, isNamed);
 		// The last line may be cut off.
 		int count = head.length == HEAD && all.size() > 1 ? all.size() - 1 : all.size();
 		for (int i = 0, offset = 0; i < count; offset += all.get(i++).length() + 1) {

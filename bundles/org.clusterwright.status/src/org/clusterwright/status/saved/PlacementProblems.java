@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.clusterwright.model.text.AdvisedCommand;
 import org.clusterwright.status.Concern;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 import org.clusterwright.status.saved.Report.Draft;
 import org.clusterwright.status.saved.Report.Rank;
 import org.clusterwright.status.state.ResourceState;
@@ -63,12 +63,12 @@ record PlacementProblems(PacemakerStatus status, Report report) {
 						report, "replica", ban.resource(), "constraint", ban.id());
 			}
 		}
-		for (String id : Replica.ids(status.monitor)) {
+		for (String id : DatabaseReplica.ids(status.monitor)) {
 			for (String node : members) {
-				Replica copy = Replica.of(status.monitor, id, node, "");
+				DatabaseReplica copy = DatabaseReplica.of(status.monitor, id, node, "");
 				if (copy.isStale()) {
 					PacemakerProblems.live(Rank.DEGRADED, Concern.REPLICA_STALE, node, List.of(), report, "service", id,
-							"why", copy.reason(), "advice", Replica.lockAdvice(status.monitor, id, node));
+							"why", copy.reason(), "advice", DatabaseReplica.lockAdvice(status.monitor, id, node));
 				}
 			}
 		}

@@ -107,7 +107,7 @@ final class Rgmanager {
 								.about(ids.getFirst(), node);
 					} else if (lost.contains(node) && !key.getLast().equals("disabled")) {
 						report.add(Rank.FENCING, "fencing-pending", node + " is lost, and " + names(ids)
-								+ " cannot be recovered until it is fenced.", Membership.FENCED_LOG, lines)
+								+ " cannot be recovered until it is fenced.", QuorumProblems.FENCED_LOG, lines)
 								.about("", node);
 					}
 				});

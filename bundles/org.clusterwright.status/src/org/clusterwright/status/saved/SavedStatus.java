@@ -92,7 +92,7 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		}
 		List<Line> lines = Line.split(head);
 		int first = (int) lines.stream().limit(MOST_LINES_BEFORE).takeWhile(line -> Stream.of(PacemakerText.SIGN,
-				Membership.SIGN, Rgmanager.SIGN, Drbd.SIGN, XmlStatus.SIGN).noneMatch(line::starts)).count();
+				QuorumProblems.SIGN, Rgmanager.SIGN, Drbd.SIGN, XmlStatus.SIGN).noneMatch(line::starts)).count();
 		return first < Math.min(lines.size(), MOST_LINES_BEFORE) && !DOCUMENT.matcher(head).find()
 				&& !(head.contains("\n```") && head.contains("## "))
 				&& !(isLog(lines.subList(0, first)) && isLog(lines));
@@ -110,7 +110,7 @@ public record SavedStatus(String name, String summary, List<Problem> problems, O
 		PacemakerProblems.find(Stream.concat(Line.outputs(lines, PacemakerText.ONCE, PacemakerText.SIGN).stream()
 				.map(output -> new PacemakerText(output).status()), xml.statuses.stream()).toList(), report);
 		Line.outputs(lines, Rgmanager.ONCE, Rgmanager.SIGN).forEach(output -> Rgmanager.find(output, report));
-		Membership.find(lines, report);
+		QuorumProblems.find(lines, report);
 		Drbd.find(lines, report);
 		return report.status(VisibleText.of(name));
 	}

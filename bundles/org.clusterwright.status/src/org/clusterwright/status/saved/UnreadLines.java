@@ -27,7 +27,7 @@ final class UnreadLines {
 		List<String> unread = new ArrayList<>();
 		boolean isInList = false;
 		for (Line line : lines) {
-			if (Stream.of(END, SavedStatus.LOG_LINE, Membership.SIGN, Rgmanager.SIGN, Drbd.SIGN)
+			if (Stream.of(END, SavedStatus.LOG_LINE, QuorumProblems.SIGN, Rgmanager.SIGN, Drbd.SIGN)
 					.anyMatch(line::starts)) {
 				isInList = false;
 			} else if (line.starts(LIST)) {

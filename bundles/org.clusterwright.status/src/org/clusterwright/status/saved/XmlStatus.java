@@ -33,7 +33,7 @@ final class XmlStatus {
 					xml.find("<last_update time=\"([^\"]*)"), listing(xml))));
 			clustat.ifPresent(this::rows);
 			lines.add(xml.find("<error>([^<]*)"));
-			if (monitor.isEmpty() && clustat.isEmpty() && !Membership.SIGN.matcher(lines.getLast()).lookingAt()) {
+			if (monitor.isEmpty() && clustat.isEmpty() && !QuorumProblems.SIGN.matcher(lines.getLast()).lookingAt()) {
 				report.summaries.put("xml", "unreadable XML");
 				report.add(Rank.DEGRADED, "unknown", "The XML does not show the state of the cluster.",
 						"Save the whole output again.", List.of("<" + starts.get(i).group(1)))

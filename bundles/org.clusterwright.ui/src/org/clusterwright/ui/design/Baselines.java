@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.offline.Baseline;
-import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.ui.DesignServices;
@@ -80,7 +80,7 @@ public final class Baselines {
 			try {
 				List<String> earlier = Stream.concat(Stream.of(opened, Files.readString(file.get())),
 						baselines.get().stream().map(Baseline::text)).toList();
-				return Outlook.endangersNone(DesignServices.language(), edited.affected(), text, earlier)
+				return EditPreview.endangersNone(DesignServices.language(), edited.affected(), text, earlier)
 						? new EditResult.Edited(edited.replacements()) : result;
 			} catch (IOException unknown) {
 				return result;

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.diagram.ConstraintScene;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Look;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
@@ -240,22 +240,22 @@ final class DiagramCanvas extends Canvas {
 		rearrange.run();
 	}
 
-	Room room() {
+	DiagramSpace room() {
 		GC gc = new GC(this);
 		double fullSize = Math.max(1, gc.getFontMetrics().getHeight() / USUAL_LINE);
 		gc.dispose();
 		return VisibleArea.room(getClientArea(), fullSize);
 	}
 
-	/** As large as all of it fits, up to what {@link Room#fill} allows. */
+	/** As large as all of it fits, up to what {@link DiagramSpace#fill} allows. */
 	private void fit() {
 		fitted = true;
 		Rectangle area = getClientArea();
 		if (scene == null || !VisibleArea.isRoom(area)) {
 			redraw();
 		} else {
-			Room room = room();
-			double least = keepsLegible && !showsAll ? Room.LEGIBLE * room.fullSize() : VisibleArea.LEAST;
+			DiagramSpace room = room();
+			double least = keepsLegible && !showsAll ? DiagramSpace.LEGIBLE * room.fullSize() : VisibleArea.LEAST;
 			turnTo(VisibleArea.fromCorner(scene, area, Math.max(least, room.fill(scene))));
 		}
 	}
@@ -267,7 +267,7 @@ final class DiagramCanvas extends Canvas {
 
 	/** Whether the labels of the whole scene would be too small to read, and those of its summary larger. */
 	boolean readsBetter(Scene summary, Scene whole) {
-		Room room = room();
+		DiagramSpace room = room();
 		return room.zoom(whole) < TINY * room.fullSize() && room.zoom(summary) > room.zoom(whole);
 	}
 

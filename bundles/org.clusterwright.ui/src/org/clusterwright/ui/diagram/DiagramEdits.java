@@ -7,9 +7,9 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.editing.forms.BoxEdits;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormEdit;
 import org.clusterwright.core.editing.forms.FormEdits;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Cluster;
@@ -112,7 +112,7 @@ final class DiagramEdits {
 	/** The element of the selected box. */
 	private Optional<EObject> element() {
 		return state().flatMap(state -> box().flatMap(Box::element).map(StandIn::source)
-				.filter(element -> EcoreUtil.isAncestor(state.cluster(), element))).map(Things::rowOf)
+				.filter(element -> EcoreUtil.isAncestor(state.cluster(), element))).map(CompoundRows::rowOf)
 				.filter(element -> FormArea.of(element) != FormArea.OVERVIEW);
 	}
 
@@ -146,7 +146,7 @@ final class DiagramEdits {
 	void fill(Menu menu) {
 		Optional<EObject> row = element();
 		thing().ifPresent(thing -> {
-			String title = Things.title(thing).replace("&", "&&");
+			String title = CompoundRows.title(thing).replace("&", "&&");
 			item(menu, 0, NLS.bind(Messages.diagram_removeBox, title), () -> remove(thing));
 			if (canRename(thing)) {
 				item(menu, 0, Messages.diagram_renameBox, () -> run(FormEdits.RENAME, row));
@@ -218,8 +218,8 @@ final class DiagramEdits {
 		awaited = null;
 		outdated = null;
 		made.ifPresent(element -> scene.stops().stream().filter(box -> box.kind() != Shape.Kind.FREE)
-				.filter(box -> box.element().map(Things::rowOf).equals(made)).findFirst()
+				.filter(box -> box.element().map(CompoundRows::rowOf).equals(made)).findFirst()
 				.ifPresentOrElse(box -> canvas.select(List.of(box), true),
-						() -> site.notice(NLS.bind(Messages.diagram_notDrawn, Things.title(element)))));
+						() -> site.notice(NLS.bind(Messages.diagram_notDrawn, CompoundRows.title(element)))));
 	}
 }

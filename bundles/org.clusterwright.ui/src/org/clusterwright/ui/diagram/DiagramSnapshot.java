@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.NetworkScene;
 import org.clusterwright.core.diagram.ProblemSigns;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
@@ -77,7 +77,7 @@ record DiagramSnapshot(Scene scene, StoragePaths paths, TextPlaces places, Map<B
 	}
 
 	/** The place in {@link #arrangements} of the one that can be shown largest. */
-	int bestFor(Room room) {
+	int bestFor(DiagramSpace room) {
 		List<Scene> scenes = arrangements().stream().map(DiagramSnapshot::scene).toList();
 		return scenes.indexOf(room.choose(scenes));
 	}

@@ -1,8 +1,8 @@
 package org.clusterwright.ui.diagram;
 
 import java.util.List;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
@@ -37,7 +37,7 @@ public final class Miniature {
 		if (arrangements.isEmpty() || Math.min(area.width, area.height) <= 2 * MARGIN) {
 			return;
 		}
-		Room room = new Room(area.width - 2 * MARGIN, area.height - 2 * MARGIN, 1);
+		DiagramSpace room = new DiagramSpace(area.width - 2 * MARGIN, area.height - 2 * MARGIN, 1);
 		Scene scene = room.choose(arrangements);
 		double zoom = room.zoom(scene);
 		Transform transform = new Transform(gc.getDevice());

@@ -1,8 +1,8 @@
 package org.clusterwright.ui.diagram;
 
 import java.util.List;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.swt.SWT;
@@ -47,12 +47,12 @@ public final class StillDiagram {
 		if (arrangements.isEmpty()) {
 			return 0;
 		}
-		Room room = room(new Rectangle(0, 0, width, most));
+		DiagramSpace room = room(new Rectangle(0, 0, width, most));
 		Scene scene = room.choose(arrangements);
 		return (int) Math.ceil(scene.height() * room.zoom(scene)) + most - room.height();
 	}
 
-	private Room room(Rectangle area) {
+	private DiagramSpace room(Rectangle area) {
 		return VisibleArea.room(area,
 				Math.max(1, new PixelConverter(canvas).convertHeightInCharsToPixels(1) / USUAL_LINE));
 	}
@@ -64,7 +64,7 @@ public final class StillDiagram {
 			surface.paintNothing(event.gc, area, palette);
 			return;
 		}
-		Room room = room(area);
+		DiagramSpace room = room(area);
 		Scene scene = room.choose(arrangements);
 		VisibleArea sight = VisibleArea.fromCorner(scene, area, Math.max(VisibleArea.LEAST, room.zoom(scene)));
 		surface.paint(event.gc, event.getBounds(), scene, sight, palette, ScenePainter.Overlay.NONE);

@@ -1,6 +1,6 @@
 package org.clusterwright.ui.diagram;
 
-import org.clusterwright.core.diagram.Room;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.ui.diagram.DiagramState.Viewport;
@@ -21,8 +21,8 @@ record VisibleArea(double zoom, double left, double top) {
 	}
 
 	/** What a window leaves inside its margins. */
-	static Room room(Rectangle window, double fullSize) {
-		return new Room(Math.max(0, window.width - 2 * MARGIN), Math.max(0, window.height - 2 * MARGIN), fullSize);
+	static DiagramSpace room(Rectangle window, double fullSize) {
+		return new DiagramSpace(Math.max(0, window.width - 2 * MARGIN), Math.max(0, window.height - 2 * MARGIN), fullSize);
 	}
 
 	/** All of a scene, or its upper left part if it does not fit at this zoom. */

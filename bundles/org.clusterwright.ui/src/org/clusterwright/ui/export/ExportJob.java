@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import org.clusterwright.apply.offline.Delivery;
 import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.core.bundle.export.BundleRequest;
-import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.export.MissingItems;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.DesignFiles;
@@ -68,7 +68,7 @@ final class ExportJob extends Job {
 	}
 
 	private IStatus finish(BundleExport.Result.Written written, Shipment shipment) {
-		Optional<String> uncollected = Shortfall.uncollected(shipment).filter(what -> !isOnline);
+		Optional<String> uncollected = MissingItems.uncollected(shipment).filter(what -> !isOnline);
 		remember.accept(written.directory(), uncollected);
 		try {
 			DesignFiles.refresh(written.directory().getParent());

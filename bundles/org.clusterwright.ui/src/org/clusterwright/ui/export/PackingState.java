@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 import org.clusterwright.apply.offline.Delivery;
-import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.export.MissingItems;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.files.IoMessages;
@@ -46,7 +46,7 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 			advice.addAll(downloads(shipment));
 		}
 		advice.addAll(summary(delivery, shipment, isOnline, ExportMessages.willLack, Messages.export_packingComplete));
-		if (Shortfall.isCollectable(shipment, isOnline)) {
+		if (MissingItems.isCollectable(shipment, isOnline)) {
 			advice.add("");
 			advice.add(obstacle.orElseGet(() -> Messages.export_packingCollect + " " + delivery.collectingNeeds()));
 		}
@@ -57,7 +57,7 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 				|| shipment.list().items().stream().anyMatch(item -> item.file().isPresent());
 		return new PackingState(rows(shipment, isOnline), String.join("\n", advice), problem, noScript.isEmpty(),
 				obstacle.isEmpty(), missing(delivery, shipment, isOnline).isEmpty(), needsFolder,
-				isOnline ? Optional.empty() : Shortfall.uncollected(shipment));
+				isOnline ? Optional.empty() : MissingItems.uncollected(shipment));
 	}
 
 	/** What is missing comes first. */
@@ -105,7 +105,7 @@ record PackingState(List<String[]> rows, String advice, Optional<String> problem
 	}
 
 	static List<String> missing(Delivery delivery, Shipment shipment, boolean isOnline) {
-		List<String> missing = new ArrayList<>(Shortfall.of(shipment, isOnline));
+		List<String> missing = new ArrayList<>(MissingItems.of(shipment, isOnline));
 		List<String> guests = delivery.guestsWithoutSystem();
 		if (!guests.isEmpty()) {
 			missing.add(NLS.bind(ExportMessages.noSystem, WordList.of(guests)));

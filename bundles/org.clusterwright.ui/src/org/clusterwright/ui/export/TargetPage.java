@@ -9,7 +9,7 @@ import java.util.Optional;
 
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleExport;
-import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.export.MissingItems;
 import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -147,7 +147,7 @@ final class TargetPage extends WizardPage {
 
 	/** The user must leave the wizard to fix this, so it is said before any other page has been filled in. */
 	private void warnOfGuests(Composite page) {
-		List<String> names = Shortfall.guestsWithoutSystem(design.snapshot().effective().orElseThrow());
+		List<String> names = MissingItems.guestsWithoutSystem(design.snapshot().effective().orElseThrow());
 		if (names.isEmpty()) {
 			return;
 		}

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.desk.AffectedServices;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Consequences;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
+import org.clusterwright.apply.step.StepConsequences;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.diagram.LiveState;
 import org.clusterwright.core.diagram.Shape.Kind;
@@ -52,7 +52,7 @@ class AffectedServicesTest {
 		Step step = new Step(StepKind.RESOURCES, "Restart", host, List.of(), Effect.RESTARTS, List.of(service),
 				List.of(new ResourceChange(ResourceChange.Kind.RESTART, service, service, false, host, host)), false,
 						false,
-				"", Map.of(), List.of(), List.of(), List.of(), List.of(), Consequences.NONE, "", "", Risk.SERVICES);
+				"", Map.of(), List.of(), List.of(), List.of(), List.of(), StepConsequences.NONE, "", "", Risk.SERVICES);
 		ChangePlan plan = new ChangePlan("any", List.of(step));
 		return AffectedServices.of(plan, List.of(cluster)).over(reported).signs(StorageScene.of(cluster, false))
 				.entrySet().stream().map(each -> each.getKey().text() + ": " + each.getValue().getFirst().word())

@@ -22,7 +22,7 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.output.write.SecretSource;
@@ -44,7 +44,7 @@ record Answers(Design design, ClusterState state, Shells shells) {
 			}
 			Map<String, String> sections = new HashMap<>(node.sections());
 			sections.compute(heading, (_, text) -> edit.apply(text));
-			return new NodeState(node.name(), sections);
+			return new SurveyedNode(node.name(), sections);
 		}).toList(), state.unreachable()), shells);
 	}
 

@@ -25,8 +25,8 @@ import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.desk.ChangeDesk;
 import org.clusterwright.apply.desk.PlanReport;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.run.Outcome;
-import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsPrograms
 class ApplyGuardsTest {
 	private static final String HOSTS = "file /etc/hosts";
-	static final Progress SILENT = new Progress() {
+	static final ApplyProgress SILENT = new ApplyProgress() {
 		@Override
 		public void stepStarted(int index, Step step) {
 			// The outcome tells enough.
@@ -78,7 +78,7 @@ class ApplyGuardsTest {
 		assertTrue(message.contains(words), message);
 	}
 
-	private Outcome apply(Proposal proposal, Consent... consents) throws IOException {
+	private ApplyOutcome apply(Proposal proposal, Consent... consents) throws IOException {
 		return cluster.changes.apply(proposal, Set.of(consents), SILENT);
 	}
 
@@ -114,11 +114,11 @@ class ApplyGuardsTest {
 
 	@Test
 	void doneMeansReadBackAndRunning() throws IOException {
-		Outcome unchanged = apply(repair());
+		ApplyOutcome unchanged = apply(repair());
 		assertTrue(unchanged.isResumable() && unchanged.failure().orElseThrow().contains("left to do: Install files"));
 
 		cluster.after("sh install.sh", () -> cluster.become("built"));
-		Outcome done = apply(cluster.plan(DESIGN));
+		ApplyOutcome done = apply(cluster.plan(DESIGN));
 		assertEquals(JournalEntry.DONE, done.entry().outcome(), done.toString());
 		assertEquals(List.of(), done.warnings());
 
@@ -126,7 +126,7 @@ class ApplyGuardsTest {
 			cluster.become("built");
 			RunningStepsTest.failExport(cluster);
 		});
-		Outcome down = apply(repair());
+		ApplyOutcome down = apply(repair());
 		assertTrue(!down.isResumable() && down.failure().orElseThrow()
 				.contains("files_export-exportfs of files does not run"));
 		assertEquals(JournalEntry.FAILED, down.entry().outcome());
@@ -140,7 +140,7 @@ class ApplyGuardsTest {
 			cluster.answer("node1", "restarts", "files_server-nfsserver restart /etc/exports\n");
 			cluster.sections("node1").compute("asked", (_, list) -> "restarts\n" + list);
 		});
-		Outcome outcome = apply(repair());
+		ApplyOutcome outcome = apply(repair());
 		assertTrue(outcome.failure().isEmpty() && outcome.isRestartPending(), outcome.toString());
 		assertTrue(outcome.warnings().getFirst().contains("operate FILE restart files"), outcome.toString());
 	}

@@ -20,7 +20,7 @@ import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Step;
@@ -88,12 +88,12 @@ class BuildCoverageTest {
 				design.cluster().stack().name().toString())
 				.replace("node one", "node x").replace("node two", "node y"));
 		ClusterState assumed = OfflineState.of(other, design);
-		List<NodeState> nodes = new ArrayList<>();
+		List<SurveyedNode> nodes = new ArrayList<>();
 		for (String name : design.nodeNames()) {
 			Map<String, Fact<String>> all = new HashMap<>(answers);
 			assumed.node(name).orElseThrow().sections()
 					.forEach((heading, text) -> all.putIfAbsent(heading, new Fact.Known<>(text)));
-			nodes.add(NodeState.of(name, all));
+			nodes.add(SurveyedNode.of(name, all));
 		}
 		return accepted(ChangePlanner.plan(new Draft.Inputs(design, Optional.of(other),
 				new ClusterState(nodes, Map.of()), SecretSource.NONE, true, false), Optional.empty()).plan());

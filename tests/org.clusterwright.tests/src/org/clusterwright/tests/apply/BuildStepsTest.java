@@ -18,9 +18,9 @@ import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.plan.NeededPackages;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Step;
@@ -246,7 +246,7 @@ class BuildStepsTest {
 	@ParameterizedTest
 	@CsvSource({"done, false", "undone, true"})
 	void el10NeedsThePolicyForDrbdOnlyForStepsThatAreLeft(String answer, boolean isNeeded) throws IOException {
-		NodeState node = new NodeState("node1", Map.of("packages", "corosync 3\n", "build-step selinux-drbd",
+		SurveyedNode node = new SurveyedNode("node1", Map.of("packages", "corosync 3\n", "build-step selinux-drbd",
 				answer + "\n", "build-step selinux-handlers", "done\n"));
 		List<String> lacking = NeededPackages.lacking(example("nfs", "el10"), node, false);
 		assertTrue(lacking.contains("pacemaker"), lacking::toString);

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
-import org.clusterwright.apply.client.Arrival;
-import org.clusterwright.apply.client.Baseline;
+import org.clusterwright.apply.client.CheckedService;
+import org.clusterwright.apply.client.ClientBaseline;
 import org.clusterwright.apply.client.ClientCheck;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
@@ -126,7 +126,7 @@ class ClientCheckTest {
 		return check.learn(Map.of(service, "old"), List.of(service), _ -> List.of(own));
 	}
 
-	private List<Arrival> attempt(Duration waited) throws IOException {
+	private List<CheckedService> attempt(Duration waited) throws IOException {
 		return check.attempt(Map.of(service, "new"), waited, _ -> true);
 	}
 
@@ -164,7 +164,7 @@ class ClientCheckTest {
 	@Test
 	void aGuestThatStopsAnsweringAfterAStepHasFailed() throws IOException {
 		becomeGuest();
-		Baseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
+		ClientBaseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
 		check.drop(service);
 		check.recall(baseline, service, "old");
 		server.close();
@@ -228,7 +228,7 @@ class ClientCheckTest {
 		learn();
 		server.close();
 		assertEquals(List.of(), attempt(PATIENCE.minusSeconds(1)));
-		Arrival arrival = attempt(PATIENCE).getFirst();
+		CheckedService arrival = attempt(PATIENCE).getFirst();
 		assertEquals(Verdict.NO_ANSWER, arrival.result().verdict());
 		assertTrue(arrival.isWorse() && arrival.result().detail().endsWith("refuses connections"), arrival::toString);
 		check.close(Set.of());
@@ -266,7 +266,7 @@ class ClientCheckTest {
 		server = new ServerSocket(8080, 50, InetAddress.getByName(ADDRESS));
 		refused = "Agent: old";
 		Thread.ofVirtual().start(this::serve);
-		Baseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
+		ClientBaseline baseline = check.learnAll(Map.of(service, "old"), _ -> List.of());
 		check.drop(service);
 		check.recall(baseline, service, "old");
 		Path lost = Files.createFile(directory.resolve("new/lost"));
@@ -338,7 +338,7 @@ class ClientCheckTest {
 		String kept = check.learnAll(Map.of(service, "old"), _ -> List.of()).json();
 		check.drop(service);
 		refused = "Agent";
-		Baseline now = check.learnAll(Map.of(service, "new"), _ -> List.of());
+		ClientBaseline now = check.learnAll(Map.of(service, "new"), _ -> List.of());
 		check.drop(service);
 		assertEquals(List.of(), now.earlier(kept.substring(0, 20)).services());
 		check.recall(now.earlier(kept), service, "new");
@@ -389,7 +389,7 @@ class ClientCheckTest {
 		List<Path> marks = List.of(Files.createFile(directory.resolve("old/lost")),
 				Files.createFile(directory.resolve("new/lost")));
 		assertEquals(List.of(), attempt(PATIENCE));
-		Arrival arrival = attempt(PATIENCE).getFirst();
+		CheckedService arrival = attempt(PATIENCE).getFirst();
 		assertTrue(arrival.result().verdict() == Verdict.NOT_CHECKED && !arrival.isWorse(), arrival::toString);
 		Files.delete(marks.getFirst());
 	}
@@ -451,7 +451,7 @@ class ClientCheckTest {
 		assertEquals(List.of("shop is faulty already on old: your check fails."),
 				learn(new OwnCheck("test -e \"" + mark + "\"", false), new OwnCheck("exit 3", true)));
 		Files.delete(mark);
-		Arrival arrival = attempt(PATIENCE).getFirst();
+		CheckedService arrival = attempt(PATIENCE).getFirst();
 		assertTrue(arrival.failsOwnCheck() && arrival.isWorse());
 		assertEquals("the design's check-command fails with exit code 1 on old; your check fails with exit code 3, as "
 				+ "it did before the move", arrival.result().detail());

@@ -20,9 +20,9 @@ import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the planner refuses because of a Pacemaker cluster's members, health and configuration. */
 @StartsPrograms
 class ClusterRefusalsTest {
-	private static final String COROSYNC = "file " + CorosyncSettings.PATH;
+	private static final String COROSYNC = "file " + CmapSettings.PATH;
 	private static final Design WITH_HOST = changed("service mail", "host printer 192.168.10.9  service mail");
 	private static final Design JUMBO_FRAMES = changed("cluster { addresses", "cluster { mtu 9000  addresses");
 
@@ -123,7 +123,7 @@ class ClusterRefusalsTest {
 		ChangePlan plan = voting.plan(JUMBO_FRAMES);
 		assertAccepted(plan);
 		assertHas(violations(plan, voting.replace("two", "quorum", "3", "2").state()), "would lose quorum");
-		NodeState silent = NodeState.of("two", Map.of("quorum", new Fact.Unknown<>("no answer")));
+		SurveyedNode silent = SurveyedNode.of("two", Map.of("quorum", new Fact.Unknown<>("no answer")));
 		assertHas(violations(plan, new ClusterState(List.of(silent), Map.of())), "The votes are not known: no answer");
 	}
 

@@ -12,7 +12,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.constraints.CibResource;
@@ -37,7 +37,7 @@ class DesignedPortsTest {
 			""");
 
 	private static DesignedPorts ports(String restarts) {
-		NodeState node = new NodeState("one", Map.of("restarts", restarts));
+		SurveyedNode node = new SurveyedNode("one", Map.of("restarts", restarts));
 		return new DesignedPorts(new Draft(new Draft.Inputs(DESIGN, Optional.of(DESIGN),
 				new ClusterState(List.of(node), Map.of()), SecretSource.NONE, false, false)));
 	}

@@ -23,7 +23,7 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Review;
@@ -70,10 +70,10 @@ class DrbdMoveTest {
 	}
 
 	private static ChangePlan whole(Design before, Design after) throws IOException {
-		List<NodeState> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
+		List<SurveyedNode> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
 			after.practice().ifPresent(_ -> sections.put("practice", "debian12"));
-			return new NodeState(node.name(), sections);
+			return new SurveyedNode(node.name(), sections);
 		}).toList();
 		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before),
 				new ClusterState(nodes, Map.of()), SecretSource.NONE, true, false), Optional.empty()).plan());

@@ -25,7 +25,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.core.output.write.SecretSource;
@@ -71,7 +71,7 @@ class DriftTest {
 	/** corosync-cmapctl numbers the nodes from 0. */
 	private void runCorosync(String node, String file) {
 		StringBuilder cmap = new StringBuilder();
-		CorosyncSettings.parse(file).values().forEach((key, value) -> cmap.append(
+		CmapSettings.parse(file).values().forEach((key, value) -> cmap.append(
 				key.replace("node.1.", "node.0.").replace("node.2.", "node.1.") + " (str) = " + value + "\n"));
 		cluster.answer(node, "cmap", cmap.toString());
 	}

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.apply.act.Fencing;
+import org.clusterwright.apply.act.FenceNode;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.guard.NodeIsSilent;
 import org.clusterwright.apply.nodes.Scripts;
@@ -86,7 +86,7 @@ class FailedQueriesTest {
 		assertSaysOnlyWithout("drbdsetup() { [ $# = 2 ] && state; }", "resume-io r0", """
 				peer=a; sleep() { :; }; drbdadm() { echo '<host name="a">'; }
 				state() { echo exists resource name:r0 role:Primary suspended:fencing; }; drbdsetup() { state; }
-				""", Scripts.resource(Fencing.class, "resume-io.sh").replace("/proc/drbd", "."));
+				""", Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "."));
 	}
 
 	@ParameterizedTest
@@ -144,7 +144,8 @@ class FailedQueriesTest {
 	@ValueSource(strings = { "echo sh 3:off", "echo is not referenced in any runlevel >&2; false" })
 	void anInitScriptIsNotOffBecauseChkconfigFails(String answer) {
 		assertSaysOnlyWithout("chkconfig() { false; }", "off", SAY + "chkconfig() { " + answer + "; }\n"
-				+ function("core/bundle/export/scripts/platforms/rhcs3.sh", "boot_state").replace("/etc/init.d/", "/bin/"),
+				+ function("core/bundle/export/scripts/platforms/rhcs3.sh", "boot_state")
+				.replace("/etc/init.d/", "/bin/"),
 				"boot_state sh");
 	}
 
@@ -201,7 +202,7 @@ class FailedQueriesTest {
 	@Test
 	void aDrbdThatDoesNotAnswerIsNotTakenForThawed() {
 		assertNotEquals(0, shell("sleep() { :; }; drbdsetup() { return 20; }\n"
-				+ Scripts.resource(Fencing.class, "resume-io.sh").replace("/proc/drbd", ".")).exit());
+				+ Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", ".")).exit());
 	}
 
 	@ParameterizedTest

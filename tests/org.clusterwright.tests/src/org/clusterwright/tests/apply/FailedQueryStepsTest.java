@@ -21,8 +21,8 @@ import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.model.sbd.SbdHeader;
@@ -121,7 +121,7 @@ class FailedQueryStepsTest {
 
 	/** Apply stops at the first line that fails. */
 	private static String commandsWith(String words, ChangePlan plan) {
-		return "set -e\n" + actions(plan, Commands.Run.class).stream().map(Commands.Run::commands)
+		return "set -e\n" + actions(plan, ShellActions.Run.class).stream().map(ShellActions.Run::commands)
 				.filter(commands -> commands.contains(words)).findFirst().orElseThrow();
 	}
 
@@ -138,7 +138,7 @@ class FailedQueryStepsTest {
 	private static String newLink() throws IOException {
 		String linked = edited(edited(LivePlanTest.DESIGN, "{ nic eno1", "{ nic eno1  nic eno2"), "fence-device",
 				"network ring 10.1.0.0/24 on nic eno2 ring1\nfence-device");
-		return actions(Answers.offline(design(LivePlanTest.DESIGN), design(linked)), Commands.Await.class).stream()
+		return actions(Answers.offline(design(LivePlanTest.DESIGN), design(linked)), ShellActions.Await.class).stream()
 				.filter(await -> await.what().equals("every link is connected")).findFirst().orElseThrow().test();
 	}
 
@@ -147,7 +147,7 @@ class FailedQueryStepsTest {
 		Draft draft = new Draft(Draft.Inputs.asFound(design, OfflineState.of(design, design)));
 		new RewriteSbd(draft, List.of(new SbdHeader("disk", 30, 60)))
 				.addWhileStopped(draft.step(StepKind.SYSTEM, "Write the header"), false);
-		return actions(draft.build(List.of()), Commands.Require.class).getFirst().test();
+		return actions(draft.build(List.of()), ShellActions.Require.class).getFirst().test();
 	}
 
 	private StagedNode node() throws IOException {

@@ -17,8 +17,8 @@ import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.bundle.ReadFiles;
-import org.clusterwright.core.bundle.export.CargoFolder;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.export.CollectedFolder;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.tests.StartsPrograms;
@@ -63,12 +63,12 @@ class FolderLinksTest {
 		Tool.run(root, "sh", "-ec", "umask 022; " + expand(script)).assertOk();
 	}
 
-	private static Cargo read(Path folder) throws IOException {
-		return CargoFolder.read(folder, DESIGN.cluster().stack(),
+	private static CollectedItems read(Path folder) throws IOException {
+		return CollectedFolder.read(folder, DESIGN.cluster().stack(),
 				PackingList.of(DESIGN.cluster(), DESIGN.plan()));
 	}
 
-	private Cargo read() throws IOException {
+	private CollectedItems read() throws IOException {
 		return read(root.resolve("kit"));
 	}
 
@@ -107,9 +107,9 @@ class FolderLinksTest {
 			""")
 	void followedOrLeftOut(String script, String file, String warning) throws IOException {
 		shell("cd kit; " + script);
-		Cargo cargo = read();
-		assertEquals(Optional.ofNullable(file).map(root::resolve), Optional.ofNullable(cargo.files().get(UNIT)));
-		assertEquals(warning == null ? List.of() : List.of(expand("the link @/kit/" + warning)), cargo.links());
+		CollectedItems collected = read();
+		assertEquals(Optional.ofNullable(file).map(root::resolve), Optional.ofNullable(collected.files().get(UNIT)));
+		assertEquals(warning == null ? List.of() : List.of(expand("the link @/kit/" + warning)), collected.links());
 	}
 
 	@Test
@@ -122,9 +122,9 @@ class FolderLinksTest {
 	@Test
 	void aLinkThatAppearsLaterIsNotFollowed() throws IOException {
 		shell("touch kit/U");
-		Cargo cargo = read();
+		CollectedItems collected = read();
 		shell("ln -sf @/open/key kit/U");
-		String message = assertThrows(IOException.class, () -> cargo.entries(new ReadFiles())).getMessage();
+		String message = assertThrows(IOException.class, () -> collected.entries(new ReadFiles())).getMessage();
 		assertTrue(message.contains(expand("a link to @/open/key")), message);
 	}
 

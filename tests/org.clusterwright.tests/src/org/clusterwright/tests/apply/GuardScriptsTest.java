@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import org.clusterwright.apply.act.Fencing;
+import org.clusterwright.apply.act.FenceNode;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.act.RewriteSbd;
 import org.clusterwright.apply.guard.NodeIsSilent;
@@ -23,9 +23,9 @@ import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.plan.KeptBuildSteps;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.sbd.SbdHeader;
 import org.clusterwright.remote.SshConfig;
@@ -101,7 +101,7 @@ class GuardScriptsTest {
 				sleep() { :; }
 				drbdsetup() { cat events; }
 				drbdadm() { if [ $1 = dump-xml ]; then echo '<host name="node1">'; else : > "$1"; fi; }
-				""" + Scripts.resource(Fencing.class, "resume-io.sh").replace("/proc/drbd", "events"));
+				""" + Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "events"));
 		assertEquals(isResumed, Files.exists(directory.resolve("resume-io")), result.output());
 		assertEquals(isResumed, result.exit() == 0);
 	}
@@ -116,7 +116,7 @@ class GuardScriptsTest {
 		Draft draft = new Draft(Draft.Inputs.asFound(design, OfflineState.of(design, design)));
 		new RewriteSbd(draft, List.of(new SbdHeader("disk", 30, 60)))
 				.addChecks(draft.step(StepKind.CHECK, "Check"), draft.nodes());
-		Commands.Require check = (Commands.Require) draft.steps().getFirst().actions().getLast();
+		ShellActions.Require check = (ShellActions.Require) draft.steps().getFirst().actions().getLast();
 		shell("truncate -s 8M disk\n" + preparation).assertOk();
 		String sbd = slot.isEmpty() ? "false" : "printf '0\\t" + slot + "\\tclear\\t\\n'";
 		Tool.Result result = shell("sbd() { " + sbd + "; }\n" + check.test());

@@ -15,7 +15,7 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.output.write.SecretSource;
 import org.junit.jupiter.api.Test;
@@ -32,13 +32,13 @@ class IdentityCheckTest {
 			throws IOException {
 		Design old = SimulatedCluster.design(built);
 		Design next = SimulatedCluster.design(wanted);
-		List<NodeState> nodes = new ArrayList<>();
-		for (NodeState node : OfflineState.of(old, next).nodes()) {
+		List<SurveyedNode> nodes = new ArrayList<>();
+		for (SurveyedNode node : OfflineState.of(old, next).nodes()) {
 			Map<String, Fact<String>> answers = new HashMap<>();
 			Stream.of(node.sections(), SimulatedCluster.system(old), Map.of("macs", "00:00:5e:00:53:10\n"))
 					.forEach(sections -> sections.forEach((name, text) -> answers.put(name, new Fact.Known<>(text))));
 			answers.putAll(nodes.isEmpty() ? changed : Map.of());
-			nodes.add(NodeState.of(node.name(), answers));
+			nodes.add(SurveyedNode.of(node.name(), answers));
 		}
 		nodes.removeIf(node -> List.of(down).contains(node.name()));
 		ClusterState state = new ClusterState(nodes,

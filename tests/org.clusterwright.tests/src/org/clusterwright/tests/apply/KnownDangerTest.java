@@ -23,7 +23,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
@@ -153,7 +153,7 @@ class KnownDangerTest {
 	void goingBackDoesNotOpenAFileWithAKey() throws IOException {
 		String open = SAFE.replace("    silence {", "raw /etc/shop/a at file \"ann:$2y$05$Zqabcdefghijk\" silence {");
 		Design closed = SimulatedCluster.design(open.replace("at file", "at file mode 0600"));
-		NodeState node = new NodeState("node1", Map.of("file /etc/shop/a", closed.text("node1", "/etc/shop/a"),
+		SurveyedNode node = new SurveyedNode("node1", Map.of("file /etc/shop/a", closed.text("node1", "/etc/shop/a"),
 				"modes", "600 1772445600 /etc/shop/a\n"));
 		assertEquals(List.of(), new FileComparison(design(open), Optional.of(closed)).of(node).stream()
 				.filter(file -> file.path().equals("/etc/shop/a")).map(FileChange::diff).toList());

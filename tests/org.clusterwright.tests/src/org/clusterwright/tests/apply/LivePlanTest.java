@@ -21,10 +21,10 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.Step;
@@ -72,7 +72,7 @@ class LivePlanTest {
 	}
 
 	private static String estimate(String before, String after) {
-		return Outlook.of(Designs.LANGUAGE, before, after).getFirst();
+		return EditPreview.of(Designs.LANGUAGE, before, after).getFirst();
 	}
 
 	private static CibElement node(CibElement configuration, String id) {
@@ -271,10 +271,10 @@ class LivePlanTest {
 	void aFileThatWasInstalledButNeverReloadedIsStillAChange() throws IOException {
 		String text = edited(DESIGN, "stack debian12", "stack debian12  totem { token 5s }");
 		for (String node : List.of("one", "two")) {
-			cluster.answer(node, "file " + CorosyncSettings.PATH, SimulatedCluster.design(text)
-					.text(node, CorosyncSettings.PATH));
-			cluster.answer(node, "before active" + CorosyncSettings.PATH,
-					SimulatedCluster.design(DESIGN).text(node, CorosyncSettings.PATH));
+			cluster.answer(node, "file " + CmapSettings.PATH, SimulatedCluster.design(text)
+					.text(node, CmapSettings.PATH));
+			cluster.answer(node, "before active" + CmapSettings.PATH,
+					SimulatedCluster.design(DESIGN).text(node, CmapSettings.PATH));
 		}
 		Step step = cluster.plan(text).plan().steps().getLast();
 		assertEquals("Reload corosync", step.title());

@@ -19,7 +19,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileComparison;
@@ -91,7 +91,7 @@ class MaskedDesignTest {
 	static Optional<FileChange> change(Design previous, Design next, String text) {
 		Map<String, String> sections = new HashMap<>(OfflineState.of(previous, next).nodes().getFirst().sections());
 		sections.put("file " + APP, text);
-		return new FileComparison(next, Optional.of(previous)).of(new NodeState("node1", sections))
+		return new FileComparison(next, Optional.of(previous)).of(new SurveyedNode("node1", sections))
 				.stream().filter(change -> change.path().equals(APP)).findFirst();
 	}
 

@@ -10,7 +10,7 @@ import java.util.Set;
 
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.status.readers.NodeMask;
 import org.clusterwright.tests.StartsPrograms;
@@ -80,7 +80,7 @@ class NodeMaskTest {
 		cluster.sections("node1").put("status of storage", "1\nparse error near " + IN_FILE + "\n");
 		cluster.editAll("monitor", "<status code", "<failures><failure op_key=\"files_fs_start_0\" node=\"node1\" "
 				+ "task=\"start\" exitreason=\"&lt;" + IN_CIB + "&gt; passwd=x\"/></failures>$0");
-		NodeState node = cluster.changes.survey(DESIGN, SecretSource.NONE, false).state().nodes().getFirst();
+		SurveyedNode node = cluster.changes.survey(DESIGN, SecretSource.NONE, false).state().nodes().getFirst();
 		assertHas(node.unknowns().get("storage"), "parse error near (hidden)");
 		assertEquals("<(hidden)> passwd=*****", node.monitor().orElseThrow().report().failures().getFirst().reason());
 		assertEquals(Optional.of(file(IN_FILE)), node.file(FILE));

@@ -22,7 +22,7 @@ import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.apply.plan.CargoUpload;
+import org.clusterwright.apply.plan.CollectedUpload;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Action;
@@ -252,7 +252,7 @@ class OfflineUpdatesTest {
 				action.perform(nodes);
 			}
 		}
-		nodes.run("node2", hasUpdate + "; [ ! -e " + CargoUpload.PACKAGES + " ]");
+		nodes.run("node2", hasUpdate + "; [ ! -e " + CollectedUpload.PACKAGES + " ]");
 		assertResumes(cluster, design, folder, plan);
 	}
 
@@ -275,7 +275,7 @@ class OfflineUpdatesTest {
 	}
 
 	private static List<String> copiedTo(ChangePlan plan) {
-		return plan.steps().stream().flatMap(step -> step.actions().stream()).filter(CargoUpload.class::isInstance)
+		return plan.steps().stream().flatMap(step -> step.actions().stream()).filter(CollectedUpload.class::isInstance)
 				.findFirst().orElseThrow().nodes();
 	}
 }

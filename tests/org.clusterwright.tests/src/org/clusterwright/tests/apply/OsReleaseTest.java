@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Apply and the bundle's scripts take the same systems for each stack. */
 @StartsPrograms
 class OsReleaseTest {
-	private static final String SCRIPTS = "bundles/org.clusterwright.core/src/org/clusterwright/core/bundle/export/scripts/";
+	private static final String SCRIPTS =
+			"bundles/org.clusterwright.core/src/org/clusterwright/core/bundle/export/scripts/";
 
 	private static String function(String name, String... files) {
 		return Stream.of(files).flatMap(file -> Designs.read(SCRIPTS + file).lines())

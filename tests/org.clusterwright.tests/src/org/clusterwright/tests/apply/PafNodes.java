@@ -21,10 +21,10 @@ import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.LiveCib;
@@ -127,16 +127,16 @@ final class PafNodes implements Site, AutoCloseable {
 		Sections sections = new Sections();
 		String script = sections.function() + PafPlanner.questions(design, "node1") + Sections.END;
 		Map<String, String> answers = Shells.inParallel(design.nodeNames(), node -> query(node, script).output());
-		List<NodeState> nodes = new ArrayList<>();
+		List<SurveyedNode> nodes = new ArrayList<>();
 		for (String node : design.nodeNames()) {
 			Map<String, Fact<String>> facts = new HashMap<>(sections.facts(node, answers.get(node)).orElseThrow());
 			if (!List.of(joining).contains(node)) {
-				facts.put("file " + CorosyncSettings.PATH, new Fact.Known<>(design.text(node, CorosyncSettings.PATH)));
+				facts.put("file " + CmapSettings.PATH, new Fact.Known<>(design.text(node, CmapSettings.PATH)));
 				if (joining.length > 0) {
 					facts.put("cib", new Fact.Known<>(design.text(node, LiveCib.PATH)));
 				}
 			}
-			nodes.add(NodeState.of(node, facts));
+			nodes.add(SurveyedNode.of(node, facts));
 		}
 		return new ClusterState(nodes, Map.of());
 	}

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.tests.StartsPrograms;
@@ -167,7 +167,7 @@ class PafTest {
 		nodes.run(TWO, "ctl start; sql 'CREATE TABLE t AS SELECT 1'; ctl stop");
 		ClusterState state = nodes.survey();
 		assertRefused(nodes.plan(state.leavingOut(Set.of(TWO))), "without node2");
-		assertRefused(nodes.plan(new ClusterState(List.of(state.nodes().getFirst(), new NodeState(TWO, Map.of())),
+		assertRefused(nodes.plan(new ClusterState(List.of(state.nodes().getFirst(), new SurveyedNode(TWO, Map.of())),
 				Map.of())), "failed on node2");
 		nodes.run(TWO, "mv $data/base base; ln -s base $data/base");
 		assertPlanRefuses("on node2", "cannot be read");

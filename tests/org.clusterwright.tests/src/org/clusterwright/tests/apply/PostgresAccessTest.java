@@ -18,12 +18,12 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.plan.DatabaseAccess;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.bundle.export.Manuals;
@@ -99,10 +99,10 @@ class PostgresAccessTest {
 	}
 
 	private Draft.Inputs inputs(Design earlier, Design design) {
-		List<NodeState> answers = new ArrayList<>();
+		List<SurveyedNode> answers = new ArrayList<>();
 		for (String node : design.nodeNames()) {
-			answers.add(new NodeState(node, Map.of("file " + CorosyncSettings.PATH,
-					design.text(node, CorosyncSettings.PATH), "marks",
+			answers.add(new SurveyedNode(node, Map.of("file " + CmapSettings.PATH,
+					design.text(node, CmapSettings.PATH), "marks",
 					nodes == null ? "" : nodes.output(node, "ls /mnt/marks"))));
 		}
 		return new Draft.Inputs(design, Optional.of(earlier), new ClusterState(answers, Map.of()), SecretSource.NONE,
@@ -117,7 +117,7 @@ class PostgresAccessTest {
 
 	/** The nodes share this machine's /var/lib, so their marks go elsewhere. */
 	private void perform(Action action) throws IOException {
-		if (action instanceof Commands.Quiet marks) {
+		if (action instanceof ShellActions.Quiet marks) {
 			marks.nodes().forEach(node -> nodes.run(node, marks.commands().replace(Scripts.STATE, "/mnt")));
 		} else {
 			action.perform(nodes);
@@ -289,7 +289,7 @@ class PostgresAccessTest {
 		assertEquals("Reload PostgreSQL in db", whole.steps().getLast().title());
 		assertFalse(whole.notes().toString().contains("until it next starts"), whole.notes().toString());
 		for (Action action : whole.steps().getFirst().actions()) {
-			if (action instanceof Commands.Quiet) {
+			if (action instanceof ShellActions.Quiet) {
 				perform(action);
 			}
 		}

@@ -14,7 +14,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.formats.setup.PackageStep;
@@ -83,7 +83,7 @@ class RepositoriesTest {
 		node.run("mv ~/away ~/elrepo").assertOk();
 		Step install = plan.steps().stream().filter(step -> step.kind() == StepKind.PACKAGES).findFirst().orElseThrow();
 		for (Action action : install.actions()) {
-			if (action instanceof Commands.Run run) {
+			if (action instanceof ShellActions.Run run) {
 				node.run(run.commands()).assertOk();
 			}
 		}

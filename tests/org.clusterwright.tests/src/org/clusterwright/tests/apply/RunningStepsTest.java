@@ -18,8 +18,8 @@ import java.util.Map;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.ServiceFailure;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,7 +147,7 @@ class RunningStepsTest {
 		cluster.reply("test -e", 1, "");
 		assertStops(step(DESIGN, "Create /etc/corosync/authkey"), "cannot be read on node1");
 		assertEquals("node1 is not ready. Do it.", assertThrows(Refusal.class,
-				() -> new Commands.Require(NODES, "test -e /x", "Do it.").perform(cluster)).getMessage());
+				() -> new ShellActions.Require(NODES, "test -e /x", "Do it.").perform(cluster)).getMessage());
 	}
 
 	@ParameterizedTest

@@ -18,7 +18,7 @@ import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.support.SecretMask;
+import org.clusterwright.apply.support.SupportMask;
 import org.clusterwright.core.bundle.export.BundleScripts;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.core.probes.ReadinessScript;
@@ -119,13 +119,13 @@ class SecretExamplesTest {
 	@ValueSource(strings = {"agent called with %s=%s", "++ <nvpair id=\"a\" name=\"%s\" value=\"%s\"/>"})
 	void inLogs(String format) {
 		assertOnlyPasswordsHidden(each(format).lines().map(new LogSecrets()::hide).collect(Collectors.joining("\n")));
-		assertOnlyPasswordsHidden(new SecretMask().text(each(format)));
+		assertOnlyPasswordsHidden(new SupportMask().text(each(format)));
 	}
 
 	@Test
 	void onTheSupportPage() {
-		assertOnlyPasswordsHidden(new SecretMask().file(cib(DESIGN).xml()));
-		assertHidden(new SecretMask().file(DESIGN));
+		assertOnlyPasswordsHidden(new SupportMask().file(cib(DESIGN).xml()));
+		assertHidden(new SupportMask().file(DESIGN));
 	}
 
 	@Test
@@ -204,7 +204,7 @@ class SecretExamplesTest {
 
 	@Test
 	void aDefaultInAProgramIsHidden() {
-		assertHidden(new SecretMask().text("PASSWORD=os.environ.get(\"X\", \"Zqhunter\")"));
+		assertHidden(new SupportMask().text("PASSWORD=os.environ.get(\"X\", \"Zqhunter\")"));
 	}
 
 	@Test
@@ -221,7 +221,7 @@ class SecretExamplesTest {
 				unit:getty@tty1.service and db:0@node1 at http://example.com:8080/users/@me
 				""";
 		String text = logins + others;
-		for (String shown : List.of(new NodeMask().hide(text), new SecretMask().text(text), Passwords.masked(text),
+		for (String shown : List.of(new NodeMask().hide(text), new SupportMask().text(text), Passwords.masked(text),
 				text.lines().map(new LogSecrets()::hide).collect(Collectors.joining("\n")), inDryRun("awk", text),
 				inReadiness("", text, ""))) {
 			assertHidden(shown);
@@ -241,7 +241,7 @@ class SecretExamplesTest {
 				NameError: name 'connect' is not defined
 				""";
 		assertEquals(said, new NodeMask().hide(said));
-		assertEquals(said.strip(), new SecretMask().text(said));
+		assertEquals(said.strip(), new SupportMask().text(said));
 		assertEquals(said + "(hidden) (hidden)\n", inReadiness("""
 				token = os.environ["QUEUE_TOKEN"]
 				for name in ("DB_PASSWORD", "S3_SECRET_KEY"): pass

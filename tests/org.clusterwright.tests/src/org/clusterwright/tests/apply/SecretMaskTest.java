@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
-import org.clusterwright.apply.support.SecretMask;
+import org.clusterwright.apply.support.SupportMask;
 import org.junit.jupiter.api.Test;
 
 /** Every password here has Zq in each of its words. */
@@ -19,7 +19,7 @@ class SecretMaskTest {
 				"<nvpair name=\"options\" value=\"password=Zq\"/>", "psk=Zq Zq", "raw /a \"passwd=\\\"Zq Zq\\\"\"",
 				"# the password is Zq", "url https://a:Zq@host/", "password \"Zq", "secret \"Zq\";", "secret = Zq",
 				"-----BEGIN PRIVATE KEY-----\nZq\n-----END PRIVATE KEY-----", "- \tshared-secret \"Zq\";")) {
-			String masked = new SecretMask().file(text);
+			String masked = new SupportMask().file(text);
 			assertFalse(masked.contains("Zq"), masked);
 		}
 	}
@@ -32,14 +32,14 @@ class SecretMaskTest {
 						+ "/nvpair[@id='c']:  @value=Zq Zq",
 				"Executing: /usr/bin/ipmitool -H a -P Zq chassis power status",
 				"drbdsetup new-peer --shared-secret=Zq")) {
-			String masked = new SecretMask().text(line);
+			String masked = new SupportMask().text(line);
 			assertFalse(masked.contains("Zq"), masked);
 		}
 	}
 
 	@Test
 	void anywhereByValue() {
-		SecretMask mask = new SecretMask();
+		SupportMask mask = new SupportMask();
 		mask.learn("<nvpair name=\"pin\" value=\"@SECRET(pin)@\"/>");
 		mask.learn("<nvpair name=\"passwd\" value=\"Zq&amp;longer.Zq\"/> <nvpair name=\"pin\" value=\"Zq12\"/>");
 		assertEquals("sent ***** and *****, then ***** or *****",
@@ -57,7 +57,7 @@ class SecretMaskTest {
 				totem { token: 3000 }
 				# Change the password before you start.
 				<nvpair id="a-password" name="ip" value="10.0.0.1"/>""";
-		SecretMask mask = new SecretMask();
+		SupportMask mask = new SupportMask();
 		mask.learn(text);
 		assertEquals(text.replace("before", "*****"), mask.file(text));
 		String line = "Failed password for root before lanplus; operation_key=\"db_stop_0\" token 3000";

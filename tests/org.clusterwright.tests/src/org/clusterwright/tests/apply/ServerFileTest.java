@@ -11,12 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.apply.ReloadWayBack;
+import org.clusterwright.apply.ReloadRevert;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -62,8 +62,9 @@ class ServerFileTest {
 	}
 
 	private static List<String> records(ChangePlan plan) {
-		return plan.steps().stream().flatMap(step -> step.actions().stream()).filter(Commands.Quiet.class::isInstance)
-				.flatMap(action -> ((Commands.Quiet) action).commands().lines())
+		return plan.steps().stream().flatMap(step -> step.actions().stream())
+				.filter(ShellActions.Quiet.class::isInstance)
+				.flatMap(action -> ((ShellActions.Quiet) action).commands().lines())
 				.filter(line -> line.startsWith("note_file ")).toList();
 	}
 
@@ -103,9 +104,9 @@ class ServerFileTest {
 
 	@Test
 	void onlyFilesAndReloadsAreRolledBackUnasked() throws IOException {
-		assertTrue(ReloadWayBack.isHarmless(plan("autoindex on", "autoindex off")));
-		assertFalse(ReloadWayBack.isHarmless(plan("listen 80", "listen 81")));
-		assertFalse(ReloadWayBack.isHarmless(plan("192.168.10.51/24", "192.168.10.52/24")));
+		assertTrue(ReloadRevert.isHarmless(plan("autoindex on", "autoindex off")));
+		assertFalse(ReloadRevert.isHarmless(plan("listen 80", "listen 81")));
+		assertFalse(ReloadRevert.isHarmless(plan("192.168.10.51/24", "192.168.10.52/24")));
 	}
 
 	@Test
@@ -117,9 +118,9 @@ class ServerFileTest {
 		assertHas(back.plan().warnings().toString(), "haproxy in orders is left without " + path);
 
 		SimulatedCluster cluster = new SimulatedCluster(without, directory);
-		assertHas(ReloadWayBack.advice(cluster.plan(with), back), "To undo this apply");
+		assertHas(ReloadRevert.advice(cluster.plan(with), back), "To undo this apply");
 		cluster.answer("node1", "file " + path, "defaults\n");
-		assertHas(ReloadWayBack.advice(cluster.plan(with), back), "A rollback would remove " + path);
+		assertHas(ReloadRevert.advice(cluster.plan(with), back), "A rollback would remove " + path);
 	}
 
 	@Test

@@ -28,7 +28,7 @@ import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -166,8 +166,8 @@ final class SimulatedCluster {
 		String monitor = RememberedAnswers.of(ClusterMonitor.COMMAND, cib.xml(), script -> new NodeShell.Result(0,
 				Tool.run(directory, Map.of("CIB_file", file.toString()), "", "sh", "-c", script).output(), ""))
 				.output();
-		List<NodeState> nodes = new ArrayList<>();
-		for (NodeState node : OfflineState.of(design, next).nodes()) {
+		List<SurveyedNode> nodes = new ArrayList<>();
+		for (SurveyedNode node : OfflineState.of(design, next).nodes()) {
 			Map<String, String> sections = new HashMap<>(node.sections());
 			if (design.node(node.name()).isPresent()) {
 				sections.putAll(Map.of("cib", cib.xml(), "monitor", monitor));
@@ -182,7 +182,7 @@ final class SimulatedCluster {
 			if (sections.getOrDefault("storage", "").contains("exists ")) {
 				sections.put("drbd-state", sections.get("storage"));
 			}
-			nodes.add(new NodeState(node.name(), sections));
+			nodes.add(new SurveyedNode(node.name(), sections));
 		}
 		return new Draft.Inputs(next, Optional.of(design), new ClusterState(nodes, Map.of()), secrets, false, false);
 	}

@@ -18,7 +18,7 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
@@ -62,7 +62,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 	/** @param marks what an interrupted apply has left, by node */
 	static StoragePlan of(Design design, Optional<Design> old, boolean offline, UnaryOperator<String> answers,
 			Map<String, String> marks) {
-		List<NodeState> nodes = new ArrayList<>();
+		List<SurveyedNode> nodes = new ArrayList<>();
 		for (String node : design.nodeNames()) {
 			Map<String, String> sections = new HashMap<>(Map.of("storage", answers.apply(node)));
 			sections.put("marks", marks.getOrDefault(node, ""));
@@ -72,7 +72,7 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 					sections.put("patched " + Design.target(file), file.content().text());
 				}
 			});
-			nodes.add(new NodeState(node, sections));
+			nodes.add(new SurveyedNode(node, sections));
 		}
 		Draft draft = new Draft(
 				new Draft.Inputs(design, old, new ClusterState(nodes, Map.of()), SecretSource.NONE, offline, false));

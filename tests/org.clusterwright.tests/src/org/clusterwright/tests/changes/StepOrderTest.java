@@ -17,7 +17,7 @@ import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.FirewallRules;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
@@ -89,10 +89,10 @@ class StepOrderTest {
 		Design next = design(site.with(Trait.SECOND_SERVICE, "10.40.0").text().replace("host arbiter }",
 				"host 10.40.0.40 }"));
 		ClusterState state = OfflineState.of(old, next);
-		List<NodeState> nodes = new ArrayList<>(state.nodes());
+		List<SurveyedNode> nodes = new ArrayList<>(state.nodes());
 		Map<String, String> answers = new HashMap<>(nodes.getFirst().sections());
 		answers.put("marks", Marks.STANDBY);
-		nodes.set(0, new NodeState(nodes.getFirst().name(), answers));
+		nodes.set(0, new SurveyedNode(nodes.getFirst().name(), answers));
 		ChangePlan plan = plan(old, next, new ClusterState(nodes, Map.of()));
 		assertEquals(List.of(StepKind.RESTART_NODE, StepKind.COROSYNC),
 				kinds(plan, StepKind.COROSYNC, StepKind.RESTART_NODE, StepKind.RESTART_CLUSTER));

@@ -35,7 +35,8 @@ class CommandReferenceTest {
 	private static final Set<String> OF_CRM_MON = Set.of("--inactive", "--one-shot");
 	/** ReleasedChainsTest and the tests of these commands check their fields. */
 	private static final Set<String> OF_CHANGES = Set.of("cli/ApplyDialog", "cli/DriftCommand", "cli/HistoryCommand",
-			"cli/OperateCommand", "cli/OperatePrinter", "cli/RollbackCommand", "cli/Session", "cli/SupportCommand");
+			"cli/OperateCommand", "cli/OperatePrinter", "cli/RollbackCommand", "cli/ChangeSession",
+			"cli/SupportCommand");
 	/** For each heading of the JSON section, the classes that write its fields. */
 	private static final Map<String, List<String>> WRITERS = Map.ofEntries(
 			Map.entry("The common object", List.of("cli/FindingReport")),

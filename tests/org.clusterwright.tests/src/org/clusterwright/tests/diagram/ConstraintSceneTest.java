@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.DiagramOptions;
 import org.clusterwright.core.diagram.DiagramOptions.Layer;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Palette;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -118,7 +118,7 @@ class ConstraintSceneTest {
 		}
 		List<Scene> scenes = ConstraintScene.arrangements(Designs.effective(Designs.cluster(text.toString())),
 				DiagramOptions.ALL);
-		Room window = new Room(1240, 460, 1);
+		DiagramSpace window = new DiagramSpace(1240, 460, 1);
 		assertTrue(!window.isLegible(scenes.getFirst()) && window.isLegible(window.choose(scenes)),
 				() -> scenes.stream().map(scene -> scene.width() + " x " + scene.height()).toList().toString());
 		for (Scene scene : scenes) {

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.DiagramOptions;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.NetworkScene;
-import org.clusterwright.core.diagram.Room;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class NetworkRoomTest {
 	/** What a 1280x800 screen leaves for the diagram in the editor, and in What If. */
-	private static final List<Room> ROOMS = List.of(new Room(1020, 404, 1), new Room(1244, 293, 1));
+	private static final List<DiagramSpace> ROOMS =
+			List.of(new DiagramSpace(1020, 404, 1), new DiagramSpace(1244, 293, 1));
 	private static final String CONFIGURED = """
 			configure cib { group g { primitive p { agent ocf:heartbeat:IPaddr2  params { ip %s } } } }
 			silence {""";
@@ -64,9 +65,10 @@ class NetworkRoomTest {
 	void twoNodesCanBeReadOnASmallScreen(String design) {
 		EffectiveCluster cluster = design.equals("tutorial") ? parsed(Designs.tutorial()) : fromWizard(design);
 		List<Scene> all = arrangements(cluster);
-		for (Room room : cluster.nodes().size() == 2 ? ROOMS : List.<Room> of()) {
+		for (DiagramSpace room : cluster.nodes().size() == 2 ? ROOMS : List.<DiagramSpace> of()) {
 			Scene scene = room.choose(all);
-			assertTrue(room.zoom(scene) >= Room.LEGIBLE, scene.width() + " x " + scene.height() + " in " + room);
+			assertTrue(room.zoom(scene) >= DiagramSpace.LEGIBLE, scene.width() + " x " + scene.height() + " in "
+					+ room);
 		}
 		for (Scene scene : all) {
 			assertApart(scene);
@@ -98,7 +100,7 @@ class NetworkRoomTest {
 
 	@Test
 	void aLargeWindowGetsTheDiagramWithMacAddresses() {
-		Scene scene = new Room(2400, 1200, 1).choose(arrangements(parsed(Designs.tutorial())));
+		Scene scene = new DiagramSpace(2400, 1200, 1).choose(arrangements(parsed(Designs.tutorial())));
 		assertTrue(texts(scene, Kind.NIC).contains("eth0 00:E0:81: C7:EC:49"), texts(scene, Kind.NIC)::toString);
 	}
 

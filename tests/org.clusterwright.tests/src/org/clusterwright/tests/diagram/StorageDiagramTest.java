@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.diagram.DiagramOptions;
-import org.clusterwright.core.diagram.Room;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
@@ -44,8 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StorageDiagramTest {
 	private static final DiagramOptions SIZES = DiagramOptions.ALL.withSizes(true);
 	/** What a 1280x800 screen leaves for the editor's page, and in Operate. */
-	private static final Room EDITOR = new Room(1020, 550, 1);
-	private static final Room OPERATE = new Room(735, 560, 1);
+	private static final DiagramSpace EDITOR = new DiagramSpace(1020, 550, 1);
+	private static final DiagramSpace OPERATE = new DiagramSpace(735, 560, 1);
 	/** The height of a form's text, in pixels. */
 	private static final int FORM_TEXT = 13;
 	private static final FontRenderContext UNHINTED = new FontRenderContext(null, true, true);

@@ -6,7 +6,6 @@ import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.model.findings.Severity;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("deprecation")
 class StorageRoomTest {
 	/** What a 1280x800 screen leaves for the diagram in Operate. */
 	@Test

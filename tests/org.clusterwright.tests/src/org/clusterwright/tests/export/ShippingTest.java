@@ -19,7 +19,7 @@ import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.core.bundle.export.EarlierSource;
-import org.clusterwright.core.bundle.export.Shortfall;
+import org.clusterwright.core.bundle.export.MissingItems;
 import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.tests.Designs;
@@ -99,7 +99,7 @@ class ShippingTest {
 	void sealedBundlesOfAChangeWithoutSecretsLackNothing() throws IOException {
 		Delivery change = delivery(DESIGN.replace("version 1", "version 2"))
 				.since(delivery(DESIGN).design(), Designs.LANGUAGE);
-		assertEquals(List.of(), Shortfall.of(change.shipment(true, false)));
+		assertEquals(List.of(), MissingItems.of(change.shipment(true, false)));
 		assertFalse(change.script("", true).contains("gnupg2'"));
 	}
 

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class SurvivalTest {
 	@Test
-	@SuppressWarnings("deprecation")
-	void failuresHavePlainNames() {
+		void failuresHavePlainNames() {
 		Matrix matrix = Matrix.singles(Stacks.effective(
 				Designs.LANGUAGE.parse(Designs.read("examples/an-clusterA.cluster")).root().orElseThrow()),
 				() -> false);

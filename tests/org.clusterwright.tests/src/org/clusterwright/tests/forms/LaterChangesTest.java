@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.offline.Baseline;
-import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.DrbdEdits;
 import org.clusterwright.core.editing.edits.ElementNames;
@@ -102,7 +102,7 @@ class LaterChangesTest {
 		GuidedEdit edit = addNodeWithoutDisks();
 		assertEquals(List.of(), edit.errors());
 		assertEquals(List.of(1, 1, 0), diskCounts(edit.text()));
-		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, TWO, edit.text()));
+		String outlook = String.join(" ", EditPreview.of(Designs.LANGUAGE, TWO, edit.text()));
 		assertTrue(outlook.contains("interrupts no service") && !outlook.contains("format"), outlook);
 	}
 
@@ -141,7 +141,7 @@ class LaterChangesTest {
 
 	@Test
 	void theOutlookCallsADiskByItsName() {
-		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, TWO, THREE));
+		String outlook = String.join(" ", EditPreview.of(Designs.LANGUAGE, TWO, THREE));
 		assertTrue(outlook.contains("partitioning disk sdb"), outlook);
 	}
 
@@ -156,7 +156,7 @@ class LaterChangesTest {
 		GuidedEdit kept = addNode(TWO, Map.of("wait-for-all", "Keep it", "delay", "Keep it"));
 		assertEquals(List.of("wait-for-all", "delay"), asked(kept));
 		assertTrue(kept.text().contains("until all are back.\n    votequorum { wait-for-all yes }"), kept.text());
-		assertTrue(Outlook.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("interrupts no service"));
+		assertTrue(EditPreview.of(Designs.LANGUAGE, TWO, THREE).getFirst().contains("interrupts no service"));
 		assertEquals(1, Pattern.compile(DELAY).matcher(kept.text()).results().count());
 	}
 
@@ -183,10 +183,11 @@ class LaterChangesTest {
 		assertEquals(List.of(), edit.gone());
 		Stream.of("between node1, node3", "member node3 priority 2", DELAY)
 				.forEach(words -> assertTrue(edit.text().contains(words), words + " in " + edit.text()));
-		List<String> moved = Outlook.of(Designs.LANGUAGE, THREE, edit.text());
+		List<String> moved = EditPreview.of(Designs.LANGUAGE, THREE, edit.text());
 		assertEquals("Storage is formatted only on node3; nothing is formatted on node1.", moved.get(1));
 		assertTrue(moved.get(2).contains("giving up the copy of db on"), moved.toString());
-		String outlook = Outlook.of(Designs.LANGUAGE, THREE, remove(THREE, "node node3", Map.of()).text()).getFirst();
+		String outlook = EditPreview.of(Designs.LANGUAGE, THREE, remove(THREE, "node node3", Map.of()).text())
+				.getFirst();
 		assertTrue(outlook.startsWith("This change") && !outlook.contains("stops the whole cluster"), outlook);
 	}
 
@@ -230,7 +231,7 @@ class LaterChangesTest {
 	}
 
 	private static String resizing(String before, String after, Baseline... baselines) {
-		return Outlook.ofResizing(Designs.LANGUAGE, () -> List.of(baselines), before, after).orElse("");
+		return EditPreview.ofResizing(Designs.LANGUAGE, () -> List.of(baselines), before, after).orElse("");
 	}
 
 	@Test
@@ -262,11 +263,12 @@ class LaterChangesTest {
 		long bytes = AffectedSpace.sizes(Designs.effective(running)).get("DRBD resource cache");
 		List<String> earlier = List.of(TWO, running);
 		List<AffectedSpace> back = List.of(new AffectedSpace("DRBD resource cache", 0, 2 * bytes, bytes));
-		assertTrue(Outlook.endangersNone(Designs.LANGUAGE, back, grown, earlier));
-		assertFalse(Outlook.endangersNone(Designs.LANGUAGE, back, grown, List.of(running, grown)));
+		assertTrue(EditPreview.endangersNone(Designs.LANGUAGE, back, grown, earlier));
+		assertFalse(EditPreview.endangersNone(Designs.LANGUAGE, back, grown, List.of(running, grown)));
 		for (AffectedSpace harmed : List.of(new AffectedSpace("DRBD resource cache", 0, 2 * bytes, bytes - 1),
 				new AffectedSpace("DRBD resource cache", 512, bytes, bytes))) {
-			assertFalse(Outlook.endangersNone(Designs.LANGUAGE, List.of(harmed), grown, earlier), harmed.toString());
+			assertFalse(EditPreview.endangersNone(Designs.LANGUAGE, List.of(harmed), grown, earlier),
+					harmed.toString());
 		}
 	}
 
@@ -287,10 +289,10 @@ class LaterChangesTest {
 	void onlyStorageThatNoEarlierDesignHasIsNew() {
 		String added = edited(TWO, CACHE::addTo);
 		List<AffectedSpace> cache = List.of(new AffectedSpace("DRBD resource cache", 0, 2, 1));
-		assertTrue(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO)));
-		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO, added)));
-		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, TWO.replace(" db ", " cache "), List.of(TWO)));
-		assertFalse(Outlook.isAllNew(Designs.LANGUAGE, cache, added, List.of("cluster c { drbd {")));
+		assertTrue(EditPreview.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO)));
+		assertFalse(EditPreview.isAllNew(Designs.LANGUAGE, cache, added, List.of(TWO, added)));
+		assertFalse(EditPreview.isAllNew(Designs.LANGUAGE, cache, TWO.replace(" db ", " cache "), List.of(TWO)));
+		assertFalse(EditPreview.isAllNew(Designs.LANGUAGE, cache, added, List.of("cluster c { drbd {")));
 	}
 
 	@Test
@@ -315,7 +317,7 @@ class LaterChangesTest {
 
 	@Test
 	void aNewNodeIsTheOnlyOneFormatted() {
-		List<String> outlook = Outlook.of(Designs.LANGUAGE, TWO, THREE);
+		List<String> outlook = EditPreview.of(Designs.LANGUAGE, TWO, THREE);
 		assertEquals("Storage is formatted only on node3; nothing is formatted on node1 and node2.", outlook.get(1),
 				outlook::toString);
 	}

@@ -20,11 +20,11 @@ import org.clusterwright.core.editing.edits.Identities;
 import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.core.editing.edits.Reordering;
 import org.clusterwright.core.editing.edits.ServiceList;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.Entries;
 import org.clusterwright.core.editing.forms.FormEdit;
 import org.clusterwright.core.editing.forms.FormEdits;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.core.editing.properties.Property;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -64,7 +64,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 
 	/** @param recent gets every other turn, since most faults show one edit later */
 	static Optional<RandomEdit> draw(Cluster design, Optional<EObject> recent, Random random) {
-		List<EObject> rows = recent.isPresent() && random.nextBoolean() ? List.of(Things.rowOf(recent.get()))
+		List<EObject> rows = recent.isPresent() && random.nextBoolean() ? List.of(CompoundRows.rowOf(recent.get()))
 				: EcoreUtil2.eAllContentsAsList(design).stream().filter(RandomEdit::isRow).toList();
 		return switch (random.nextInt(10)) {
 			case 0, 1 -> anyRow(rows, _ -> true, random).map(row -> on(row, "remove", "", Removal::remove));
@@ -85,7 +85,7 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 	}
 
 	private static boolean isRow(EObject element) {
-		return FormArea.of(element) != FormArea.OVERVIEW && Things.rowOf(element) == element
+		return FormArea.of(element) != FormArea.OVERVIEW && CompoundRows.rowOf(element) == element
 				&& (element instanceof Named && element.eContainingFeature().isMany() && !(element instanceof Section)
 						|| element instanceof Partition || element instanceof GuestDisk || element instanceof GuestNic
 						|| element instanceof DomainMember || element instanceof FenceCall);
@@ -94,7 +94,8 @@ record RandomEdit(String kind, String title, BiFunction<Cluster, Decisions, EObj
 	/** Each kind of row is as likely as any other. */
 	private static Optional<EObject> anyRow(List<EObject> rows, Predicate<EObject> which, Random random) {
 		Collection<List<EObject>> kinds = rows.stream().filter(which).collect(Collectors.groupingBy(
-				row -> row.eClass().getName() + Things.isVolume(row), TreeMap::new, Collectors.toList())).values();
+				row -> row.eClass().getName() + CompoundRows.isVolume(row), TreeMap::new, Collectors.toList()))
+				.values();
 		return kinds.isEmpty() ? Optional.empty() : Optional.of(any(any(List.copyOf(kinds), random), random));
 	}
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.NodeEdits;
@@ -183,7 +183,8 @@ class WholeAdditionsTest {
 	@Test
 	void theOutlookOfTheFirstSharedGroupIsThatOfAnApply() {
 		String oneLink = SERVICE.replace(" ring1", "");
-		String outlook = String.join(" ", Outlook.of(Designs.LANGUAGE, oneLink, add(oneLink, "add-volumegroup", GFS2)));
+		String outlook =
+				String.join(" ", EditPreview.of(Designs.LANGUAGE, oneLink, add(oneLink, "add-volumegroup", GFS2)));
 		assertTrue(outlook.contains("formats") && !outlook.contains("refuses"), outlook);
 	}
 

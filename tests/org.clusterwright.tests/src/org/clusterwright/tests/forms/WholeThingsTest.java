@@ -16,12 +16,12 @@ import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.Removal;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.EditTrial;
 import org.clusterwright.core.editing.forms.Entries;
 import org.clusterwright.core.editing.forms.FormEdit;
 import org.clusterwright.core.editing.forms.FormEdits;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.CallParameterProperty;
 import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.core.editing.properties.FormArea;
@@ -63,7 +63,7 @@ class WholeThingsTest {
 
 	private static EObject row(Cluster design, String title) {
 		return EcoreUtil2.eAllContentsAsList(design).stream()
-				.filter(one -> one instanceof Statement && Things.title(one).startsWith(title)).findFirst()
+				.filter(one -> one instanceof Statement && CompoundRows.title(one).startsWith(title)).findFirst()
 				.orElseThrow();
 	}
 

@@ -70,11 +70,11 @@ class StackRoomsTest {
 			// They ask for the guests of a CIB, and for a quorum device, of which other stacks have none.
 			"apply.walk.ResourceNeeds", "apply.plan.SiteDemands",
 			// The steps and the drift of a Pacemaker cluster.
-			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.Membership", "apply.act.StartNodes", "apply.plan.NodeSetup", "apply.plan.ResourceSteps",
+			"apply.plan.CorosyncSteps", "apply.step.LiveCib", "apply.plan.MembershipSteps", "apply.act.StartNodes", "apply.plan.NodeSetupSteps", "apply.plan.ResourceSteps",
 			"formats.setup", "apply.plan.BuildObstacles", "apply.plan.BuildProbe", "apply.plan.NeededUnits",
 			"apply.plan.KeptBuildSteps", "apply.act.ReloadCorosync", "apply.guard.SbdTrustsQuorum",
 			"apply.plan.QuorumCertificates", "apply.plan.SbdSteps", "apply.plan.SbdChange", "apply.plan.SbdComparison",
-			"apply.drift.Failover", "apply.drift.SbdAdoption", "apply.job.UpdateCommands",
+			"apply.drift.FailoverSimulation", "apply.drift.SbdAdoption", "apply.job.UpdateCommands",
 			"apply.plan.StackUpgrade", "apply.plan.UpgradeObstacles");
 	/** Many enums have an OTHER, so that one counts only with its class. */
 	private static final String CONSTANT = "(?:StackName\\.|Distribution\\.|(?!OTHER))(?:" + String.join("|", StackName.all()).toUpperCase(Locale.ROOT) + ")\\b";

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.step.CorosyncSettings;
+import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.core.editing.migrate.Migration;
 import org.clusterwright.core.editing.migrate.MigrationNote;
 import org.clusterwright.core.imports.DesignImport;
@@ -167,10 +167,10 @@ class OtherStackTest {
 
 	@Test
 	void nodesWithoutIdsAreToldApart() {
-		CorosyncSettings settings = CorosyncSettings.parse(RINGS);
+		CmapSettings settings = CmapSettings.parse(RINGS);
 		assertEquals(List.of("n1", "n2"), List.copyOf(settings.nodes().values()));
 		assertEquals(Set.of("nodelist.node.-1.ring1_addr"),
-				settings.keysThatDiffer(CorosyncSettings.parse(RINGS.replace("n1-b", "n1-c"))));
+				settings.keysThatDiffer(CmapSettings.parse(RINGS.replace("n1-b", "n1-c"))));
 	}
 
 	@Test

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 
 /** More wordings no longer make the answers better, so adding one is a decision. */
 class FrozenWordingsTest {
-	private static final String EVENTS = "bundles/org.clusterwright.status/src/org/clusterwright/status/logs/events.txt";
+	private static final String EVENTS =
+			"bundles/org.clusterwright.status/src/org/clusterwright/status/logs/events.txt";
 	private static final String REMEDIES =
 			"bundles/org.clusterwright.status/src/org/clusterwright/status/incidents/remedies.txt";
 	private static final String RULE = "The wordings are frozen. Change this number only for a new version of a "

@@ -24,7 +24,7 @@ import java.util.zip.GZIPInputStream;
 
 import org.clusterwright.status.incidents.Diagnosis;
 import org.clusterwright.status.incidents.EvidenceSet;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.logs.EventRules;
 import org.clusterwright.status.logs.LogFiles;
 import org.clusterwright.tests.Designs;
@@ -60,10 +60,11 @@ class MoreInputTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, String... statuses) throws IOException {
-		EvidenceSet dossier = new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
+		EvidenceSet evidenceSet =
+				new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
 				Long.MIN_VALUE, Long.MAX_VALUE);
-		Stream.of(statuses).forEach(text -> dossier.addStatus(new LogFiles.Text("status", text)));
-		return dossier.judge(Map.of());
+		Stream.of(statuses).forEach(text -> evidenceSet.addStatus(new LogFiles.Text("status", text)));
+		return evidenceSet.judge(Map.of());
 	}
 
 	private static String first(Diagnosis diagnosis) {
@@ -131,7 +132,7 @@ class MoreInputTest {
 		IntStream.range(0, times).forEach(i -> Stream.concat(RECHECK.stream().filter(_ -> i % 45 == 0),
 				Stream.of("sbd[" + i + "]:  warning: open_device: Opening device /dev/sdb failed."))
 				.forEach(text -> log.add(at(start.plusSeconds(20L * i), "node1.example.com " + text))));
-		Verdict verdict = judge(List.of(log, log)).stillWrong().getFirst();
+		IncidentVerdict verdict = judge(List.of(log, log)).stillWrong().getFirst();
 		assertTrue(verdict.cause().contains("Opening device"), verdict::toString);
 		assertEquals(times, verdict.course().times());
 		log.add(at(time(log.getLast()).plusMinutes(15), "node1.example.com " + RECHECK.getFirst()));
@@ -177,7 +178,8 @@ class MoreInputTest {
 		String lost = "pacemaker-controld[9]:  notice: Node %s state is now lost";
 		assertEquals(List.of("The cluster split: a and b lost c and d."), judge(List.of(
 				lines("a", silent, lost.formatted("c"), lost.formatted("d")),
-				lines("c", silent, lost.formatted("a"), lost.formatted("b")))).verdicts().stream().map(Verdict::what)
+				lines("c", silent, lost.formatted("a"), lost.formatted("b")))).verdicts().stream()
+				.map(IncidentVerdict::what)
 				.toList());
 	}
 

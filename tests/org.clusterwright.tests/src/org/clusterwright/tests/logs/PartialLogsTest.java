@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import org.clusterwright.status.incidents.Diagnosis;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.Verdicts;
 import org.clusterwright.status.logs.EventRules;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class PartialLogsTest {
 		return judge(folder, line -> line.compareTo(time) < 0);
 	}
 
-	private static List<Verdict> ofKind(Diagnosis diagnosis, String kind) {
+	private static List<IncidentVerdict> ofKind(Diagnosis diagnosis, String kind) {
 		return diagnosis.verdicts().stream().filter(verdict -> verdict.kind().equals(kind)).toList();
 	}
 
@@ -59,20 +59,20 @@ class PartialLogsTest {
 
 	@Test
 	void aDeadBondIsNotBlamedForASilentPeer() throws IOException {
-		assertEquals(Verdict.Certainty.UNKNOWN,
+		assertEquals(IncidentVerdict.Certainty.UNKNOWN,
 				ofKind(until(SECOND_LEVEL, "2026-12-26T09:48:39"), "unknown").getFirst().certainty());
 	}
 
 	@Test
 	void oneSideOfAStallDoesNotBlameTheNetwork() throws IOException {
-		assertEquals(List.of(Verdict.Certainty.UNKNOWN),
+		assertEquals(List.of(IncidentVerdict.Certainty.UNKNOWN),
 				judge("incidents/stall", line -> line.compareTo("2026-12-26T16:22:24.542364") > 0).verdicts().stream()
-						.map(Verdict::certainty).toList());
+						.map(IncidentVerdict::certainty).toList());
 	}
 
 	@Test
 	void aNodeThatStartsDoesNotMissItself() throws IOException {
-		assertEquals(Verdict.Certainty.UNKNOWN,
+		assertEquals(IncidentVerdict.Certainty.UNKNOWN,
 				ofKind(until("incidents/one-night", "2026-12-26T18:25:15"), "quorum-lost").getFirst().certainty());
 	}
 
@@ -86,14 +86,16 @@ class PartialLogsTest {
 	void aCheckAndARestartThatFailAlikeAreToldOnce() throws IOException {
 		Diagnosis dead = judge("incidents/dead-bmc", _ -> true);
 		assertEquals(List.of("start-failed"), dead.stillWrong().stream()
-				.filter(verdict -> verdict.subject().resource().equals("bmc_node1")).map(Verdict::kind).toList());
+				.filter(verdict -> verdict.subject().resource().equals("bmc_node1")).map(IncidentVerdict::kind)
+				.toList());
 		assertEquals(1, ofKind(dead, "monitor-failed").size(), "JSON keeps both");
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aCleanupIsAdvisedUntilItIsLogged(boolean isCleaned) throws IOException {
-		Verdict failure = ofKind(judge("incidents/one-night", line -> isCleaned || !line.contains("-> (unset)")),
+		IncidentVerdict failure =
+				ofKind(judge("incidents/one-night", line -> isCleaned || !line.contains("-> (unset)")),
 				"monitor-failed").getFirst();
 		assertTrue(failure.isOver());
 		assertEquals(!isCleaned, failure.advice().contains("cleanup"), failure::advice);

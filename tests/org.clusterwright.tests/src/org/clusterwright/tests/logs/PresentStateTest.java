@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.status.incidents.Diagnosis;
 import org.clusterwright.status.incidents.EvidenceSet;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.logs.EventRules;
 import org.clusterwright.status.logs.LogFiles;
 import org.clusterwright.status.state.NodeCondition;
@@ -79,10 +79,11 @@ class PresentStateTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, String... statuses) throws IOException {
-		EvidenceSet dossier = new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
+		EvidenceSet evidenceSet =
+				new EvidenceSet(VerdictPropertiesTest.evidence(logs, EventRules.ours()), Optional.empty(),
 				Long.MIN_VALUE, Long.MAX_VALUE);
-		Stream.of(statuses).forEach(text -> dossier.addStatus(new LogFiles.Text("status", text)));
-		return dossier.judge(Map.of());
+		Stream.of(statuses).forEach(text -> evidenceSet.addStatus(new LogFiles.Text("status", text)));
+		return evidenceSet.judge(Map.of());
 	}
 
 	private static List<List<String>> until(List<List<String>> logs, LocalDateTime time) {
@@ -110,7 +111,7 @@ class PresentStateTest {
 		return inputs;
 	}
 
-	private void expectNone(Input input, Diagnosis diagnosis, Predicate<Verdict> isRefuted) {
+	private void expectNone(Input input, Diagnosis diagnosis, Predicate<IncidentVerdict> isRefuted) {
 		diagnosis.stillWrong().stream().filter(isRefuted)
 				.forEach(verdict -> faults.add(input.name() + ": " + verdict.title() + " " + verdict.outcome()));
 	}
@@ -224,7 +225,7 @@ class PresentStateTest {
 		assertFalse(alone.standing().isEmpty(), status);
 		String told = joined.stillWrong().stream().map(verdict -> verdict.what() + " " + verdict.outcome())
 				.collect(Collectors.joining(" "));
-		alone.stillWrong().stream().map(Verdict::what).filter(what -> !told.contains(what))
+		alone.stillWrong().stream().map(IncidentVerdict::what).filter(what -> !told.contains(what))
 				.forEach(what -> faults.add(name + " hides: " + what));
 		alone.down().stream().filter(id -> !joined.down().contains(id))
 				.forEach(id -> faults.add(name + " hides that " + id + " is down"));

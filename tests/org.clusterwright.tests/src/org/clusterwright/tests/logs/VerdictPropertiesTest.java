@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.clusterwright.status.incidents.Diagnosis;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.IndexedEvidence;
 import org.clusterwright.status.incidents.LogEvidence;
-import org.clusterwright.status.incidents.Verdict;
 import org.clusterwright.status.incidents.Verdicts;
 import org.clusterwright.status.logs.EventRules;
 import org.clusterwright.status.logs.LogFiles;
@@ -105,13 +105,13 @@ class VerdictPropertiesTest {
 		throw new UncheckedIOException(name, failure);
 	}
 
-	private static List<Verdict> verdicts(List<List<String>> logs) throws IOException {
+	private static List<IncidentVerdict> verdicts(List<List<String>> logs) throws IOException {
 		return judge(logs, EventRules.ours()).verdicts();
 	}
 
-	private static String causes(List<Verdict> verdicts) {
+	private static String causes(List<IncidentVerdict> verdicts) {
 		return verdicts.stream().map(verdict -> verdict.kind() + " " + verdict.certainty() + " " + verdict.what()
-				+ (verdict.certainty() == Verdict.Certainty.UNKNOWN ? "" : " " + verdict.cause()))
+				+ (verdict.certainty() == IncidentVerdict.Certainty.UNKNOWN ? "" : " " + verdict.cause()))
 				.collect(Collectors.joining("\n"));
 	}
 
@@ -172,7 +172,7 @@ class VerdictPropertiesTest {
 	@MethodSource("incidents")
 	void lessOfTheLogsNeverGivesAnotherCause(String folder) throws IOException {
 		List<List<String>> logs = logs(folder);
-		List<Verdict> whole = verdicts(logs);
+		List<IncidentVerdict> whole = verdicts(logs);
 		Map<String, List<List<String>>> parts = new LinkedHashMap<>();
 		logs.forEach(log -> parts.put("only " + host(log), List.of(log)));
 		Random random = new Random(folder.hashCode());
@@ -188,14 +188,14 @@ class VerdictPropertiesTest {
 		}
 		Map<String, String> others = new TreeMap<>();
 		for (Map.Entry<String, List<List<String>>> part : parts.entrySet()) {
-			verdicts(part.getValue()).stream().filter(weak -> weak.certainty() != Verdict.Certainty.UNKNOWN
+			verdicts(part.getValue()).stream().filter(weak -> weak.certainty() != IncidentVerdict.Certainty.UNKNOWN
 					&& whole.stream().noneMatch(full -> isPartOf(weak, full)))
 					.forEach(other -> others.putIfAbsent(other.kind(), part.getKey() + ": " + other.heading()));
 		}
 		assertEquals(Map.of(), others);
 	}
 
-	private static boolean isPartOf(Verdict weak, Verdict full) {
+	private static boolean isPartOf(IncidentVerdict weak, IncidentVerdict full) {
 		return weak.time() >= full.time() - 120_000 && weak.time() <= full.end() + 120_000 && (weak.kind()
 				.equals(full.kind()) || PART_OF.getOrDefault(weak.kind(), Set.of()).contains(full.kind())
 				|| full.outcome().contains(weak.what().replaceFirst("\\.$", "")));

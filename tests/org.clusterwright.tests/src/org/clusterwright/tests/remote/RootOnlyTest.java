@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 import org.clusterwright.remote.sudo.RootCommand;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +53,7 @@ class RootOnlyTest {
 			""")
 	void aReplicaIsAskedOnlyWithAClientOfRoots(boolean runs, String change) throws IOException {
 		for (String agent : new String[] { "redis", "mysql" }) {
-			String said = run("cd \"$(mktemp -d -p .)\"; " + PROGRAM + change + "\n" + Replica.FUNCTIONS
+			String said = run("cd \"$(mktemp -d -p .)\"; " + PROGRAM + change + "\n" + DatabaseReplica.FUNCTIONS
 					+ "named=$client id=db role=replica\n"
 					+ "crm_resource() { case $4 in client*) echo \"$named\" ;; esac; }\n"
 					+ "replica_" + agent + " 2> /dev/null; ls");

@@ -22,7 +22,7 @@ import org.clusterwright.apply.act.Crash;
 import org.clusterwright.apply.act.DiscardChanges;
 import org.clusterwright.apply.act.DiscardCopy;
 import org.clusterwright.apply.act.EditCib;
-import org.clusterwright.apply.act.Fencing;
+import org.clusterwright.apply.act.FenceNode;
 import org.clusterwright.apply.act.NetworkGuard;
 import org.clusterwright.apply.act.OverrideQuorum;
 import org.clusterwright.apply.act.ReadyToStart;
@@ -80,13 +80,13 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.ChangePlan;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
-import org.clusterwright.apply.step.Forecast;
 import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.output.write.SecretSource;
@@ -110,7 +110,7 @@ final class GuardCalls {
 	final List<String> answers = new ArrayList<>();
 	private final Draft draft;
 	private final ModelSite site;
-	private final Forecast forecast;
+	private final PredictedCluster forecast;
 	private final StepBuilder step;
 	private final String service;
 	private String node;
@@ -129,7 +129,8 @@ final class GuardCalls {
 		ClusterState state = isOffline ? OfflineState.of(design, design) : site.survey();
 		draft = new Draft(new Draft.Inputs(design, Optional.of(design), state.leavingOut(state.unreachable().keySet()),
 				SecretSource.NONE, isOffline, calls.startsWith("rolling-back")));
-		forecast = new Forecast(draft, calls.startsWith("applying") ? new LiveCib(draft) : LiveCib.asFound(draft),
+		forecast = new PredictedCluster(draft, calls.startsWith("applying") ? new LiveCib(draft)
+				: LiveCib.asFound(draft),
 				Optional.of(site.shells()).filter(_ -> !isOffline));
 		step = draft.step(StepKind.CHECK, "The act");
 		service = layout.service();
@@ -264,7 +265,7 @@ final class GuardCalls {
 		case "release-port" -> new ReloadFirewall(draft).addRelease(step, List.of(edited(option.split("~"))), here);
 		case "copy-back" -> copyFiles().add(step, List.of(), CopyFilesStep.call("back", "/srv/wal"),
 				List.of("true"));
-		case "before-restart" -> forecast.beforeRestart().add(new Commands.Run(Risk.DATA, here, option));
+		case "before-restart" -> forecast.beforeRestart().add(new ShellActions.Run(Risk.DATA, here, option));
 		case "start-by-hand" -> copyFiles().addStartByHand(step, Optional.empty());
 		case "renew" -> renewContainers();
 		case "require" -> step.requires(condition(option));
@@ -289,8 +290,8 @@ final class GuardCalls {
 				changed(node, "/etc/hosts"), changed("other", "/etc/netplan/other.yaml"))).arm(step);
 		case "follow" -> new NetworkGuard(draft, here, List.of()).followLogins(step, renumbered());
 		case "disarm" -> new NetworkGuard(draft, here, List.of()).confirm(step);
-		case "fence" -> new Fencing(forecast, node).addFence();
-		case "confirm" -> new Fencing(forecast, node).addConfirmation();
+		case "fence" -> new FenceNode(forecast, node).addFence();
+		case "confirm" -> new FenceNode(forecast, node).addConfirmation();
 		case "cman-fence" -> new CmanFencing(draft, node).fence();
 		case "crash" -> new Crash(forecast, node).add();
 		case "cman-crash" -> new CmanCrash(draft, site.shells(), node).add(CmanHealth.asFound(draft));
@@ -321,7 +322,7 @@ final class GuardCalls {
 				option.isEmpty() ? TrialMove.primariesNeedingPeople(forecast).keySet() : Set.of());
 		case "drill-home" -> TrialMove.addInCase(forecast, step, Map.of(moved, uname));
 		case "drill-cleanup" -> draft.note("Found: " + TrialMove.addCleanup(forecast));
-		default -> new TrialRestart(forecast, node).add(new Commands.Run(Risk.NONE, List.of(node), "true"));
+		default -> new TrialRestart(forecast, node).add(new ShellActions.Run(Risk.NONE, List.of(node), "true"));
 		}
 	}
 

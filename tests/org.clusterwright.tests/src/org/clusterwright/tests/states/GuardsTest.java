@@ -13,9 +13,9 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CibPush;
+import org.clusterwright.apply.act.NodeOffConsent;
 import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.TemporaryConstraint;
-import org.clusterwright.apply.act.Vouch;
 import org.clusterwright.apply.guard.AwaitCopies;
 import org.clusterwright.apply.guard.AwaitSync;
 import org.clusterwright.apply.guard.NodesAreOnline;
@@ -24,8 +24,8 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Check;
-import org.clusterwright.apply.step.Commands;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -135,10 +135,10 @@ public class GuardsTest {
 	}
 
 	private static void outline(ChangePlan plan, List<String> lines) {
-		Vouch vouch = Vouch.of(plan);
+		NodeOffConsent offConsent = NodeOffConsent.of(plan);
 		lines.add("consent: yes" + (plan.isOutage() ? ", outage" : "") + (plan.destroysData() ? ", data" : "")
-				+ (vouch.overridesQuorum() ? ", alone" : "")
-				+ (vouch.seenOff().isEmpty() ? "" : ", off " + vouch.seenOff()) + ".");
+				+ (offConsent.overridesQuorum() ? ", alone" : "")
+				+ (offConsent.seenOff().isEmpty() ? "" : ", off " + offConsent.seenOff()) + ".");
 		plan.notes().forEach(text -> lines.add("says " + text));
 		if (DrillProgress.of(plan).isPresent()) {
 			plan.warnings().forEach(text -> lines.add("warns: " + text));
@@ -165,9 +165,9 @@ public class GuardsTest {
 		String where = String.join(",", action.nodes()) + "# ";
 		return switch (action) {
 		case Check check -> check.preconditions().stream().map(condition -> "checks that " + condition.text());
-		case Commands.Await await -> Stream.of("waits until " + await.what());
-		case Commands.Require require -> Stream.of(where + "requires " + require.test());
-		case Commands.Quiet quiet -> Stream.of(where + brief(quiet.commands()));
+		case ShellActions.Await await -> Stream.of("waits until " + await.what());
+		case ShellActions.Require require -> Stream.of(where + "requires " + require.test());
+		case ShellActions.Quiet quiet -> Stream.of(where + brief(quiet.commands()));
 		case NodeScript script -> Stream.of(where + script.script().lines().findFirst().orElseThrow() + ", " + script);
 		case TemporaryConstraint move -> Stream.concat(move.commandLines().stream().map(line -> where + brief(line)),
 				Stream.of("or else on " + move.others()));

@@ -22,9 +22,9 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.state.Survey;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.Precondition;
 import org.clusterwright.apply.step.Site;
@@ -64,7 +64,7 @@ final class ModelSite implements Site {
 						List.of())) + Skip.asSection(cluster.checkedByHand()))
 				.of(design, DesignNode.of(design.cluster()), List.of());
 		if (answering == null) {
-			answering = state.nodes().stream().map(NodeState::name).toList();
+			answering = state.nodes().stream().map(SurveyedNode::name).toList();
 		}
 		return state;
 	}

@@ -20,7 +20,7 @@ import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ClusterActions;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.operate.Request;
-import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -154,7 +154,7 @@ final class Operator {
 		warnings = plan.warnings().toString();
 		agree(new Checker.Agreement(isOutage, asked.contains(ClusterChanges.Consent.DESTROYED_DATA), false, false,
 				stops, plan.summary() + plan.services() + plan.warnings()), meanwhile);
-		Optional<String> failure = changes.apply(proposal, asked, new Progress() {
+		Optional<String> failure = changes.apply(proposal, asked, new ApplyProgress() {
 			@Override
 			public void stepStarted(int index, Step step) {
 				cluster.trace.add("step: " + step.title());

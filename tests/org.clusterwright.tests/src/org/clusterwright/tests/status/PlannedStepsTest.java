@@ -15,7 +15,7 @@ import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.JournalEntry.StepRecord;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Marks;
@@ -48,10 +48,10 @@ class PlannedStepsTest {
 
 	/** @param marks what an interrupted apply has left on node2 */
 	private static List<Step> steps(Design before, Design after, String... marks) throws IOException {
-		List<NodeState> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
+		List<SurveyedNode> nodes = OfflineState.of(before, after).nodes().stream().map(node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
 			sections.put("marks", node.name().equals("node2") ? String.join("\n", marks) : "");
-			return new NodeState(node.name(), sections);
+			return new SurveyedNode(node.name(), sections);
 		}).toList();
 		ChangePlan plan = ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before),
 				new ClusterState(nodes, Map.of()), SecretSource.NONE, true, false), Optional.empty()).plan();

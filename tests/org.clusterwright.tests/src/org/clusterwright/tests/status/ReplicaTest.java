@@ -13,9 +13,9 @@ import java.util.TreeMap;
 
 import org.clusterwright.apply.guard.ReplicaIsCurrent;
 import org.clusterwright.apply.state.ClusterState;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.status.readers.CrmMon;
-import org.clusterwright.status.readers.Replica;
+import org.clusterwright.status.readers.DatabaseReplica;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -60,7 +60,7 @@ class ReplicaTest {
 		Tool.require(server);
 		assumeTrue(Tool.run(directory, "unshare", "--net", "true").exit() == 0, "needs a network namespace");
 		CrmMon report = report(agent, "master-db", "1000");
-		Files.writeString(directory.resolve("functions"), Replica.FUNCTIONS);
+		Files.writeString(directory.resolve("functions"), DatabaseReplica.FUNCTIONS);
 		String answers = Tool.run(directory, Map.of("CIB_file", "../cib.xml"), "", "unshare", "--net", "--pid",
 				"--kill-child", "sh", Tool.ownOracle("replica-cases.sh").toString(), agent,
 				Tool.file(Designs.root().resolve(".build/oracles/usr/sbin/nft")).toString()).assertOk().output();
@@ -76,7 +76,7 @@ class ReplicaTest {
 		}
 		Map<String, String> found = new TreeMap<>();
 		for (String state : answers.substring(answers.indexOf("== ") + 3).split("\n== ")) {
-			Replica copy = Replica.of(report, "db", "b", state);
+			DatabaseReplica copy = DatabaseReplica.of(report, "db", "b", state);
 			found.put(state.lines().findFirst().orElseThrow(), copy.isStale() ? copy.reason() : copy.state().name());
 		}
 		assertEquals(expected, found, answers);
@@ -86,8 +86,9 @@ class ReplicaTest {
 	void aReplicaWhoseNodeDoesNotAnswerIsNotPromoted() throws IOException {
 		report("redis", "master-db", "1000");
 		String monitor = Files.readString(directory.resolve("monitor.xml"));
-		NodeState a = new NodeState("a", Map.of("monitor", monitor));
-		NodeState b = new NodeState("b", Map.of("monitor", monitor + "replica db@b unknown its login is refused\n"));
+		SurveyedNode a = new SurveyedNode("a", Map.of("monitor", monitor));
+		SurveyedNode b =
+				new SurveyedNode("b", Map.of("monitor", monitor + "replica db@b unknown its login is refused\n"));
 		ReplicaIsCurrent guard = new ReplicaIsCurrent("db", "b");
 		assertHas(guard.violation(new ClusterState(List.of(a), Map.of("b", "no route"))).orElseThrow(),
 				"its node does not answer");
@@ -104,7 +105,7 @@ class ReplicaTest {
 		report(agent, "master-db", "1000");
 		Map<String, String> answers = Map.of("monitor", Files.readString(directory.resolve("monitor.xml")), heading,
 				answer + "\n");
-		ClusterState state = new ClusterState(List.of(new NodeState("a", answers), new NodeState("b", answers)),
+		ClusterState state = new ClusterState(List.of(new SurveyedNode("a", answers), new SurveyedNode("b", answers)),
 				Map.of());
 		assertEquals(passes, new ReplicaIsCurrent("db", "b").violation(state).isEmpty());
 	}
@@ -116,10 +117,11 @@ class ReplicaTest {
 			"pgsqlms, master-db, 1, NOT_CHECKED",
 			"galera, master-db, 100, STALE", "redis, master-db, 1000, NOT_CHECKED",
 			"db2, master-db, 1000, NOT_CHECKED" })
-	void aScoreCountsOnlyWhereTheAgentMeansItSo(String agent, String attribute, String value, Replica.State state)
+	void aScoreCountsOnlyWhereTheAgentMeansItSo(String agent, String attribute, String value,
+	DatabaseReplica.State state)
 			throws IOException {
 		CrmMon report = report(agent, attribute, value);
-		assertEquals(state, Replica.of(report, "db", "b", "").state());
-		assertEquals(Replica.State.CURRENT, Replica.of(report, "db", "a", "").state());
+		assertEquals(state, DatabaseReplica.of(report, "db", "b", "").state());
+		assertEquals(DatabaseReplica.State.CURRENT, DatabaseReplica.of(report, "db", "a", "").state());
 	}
 }

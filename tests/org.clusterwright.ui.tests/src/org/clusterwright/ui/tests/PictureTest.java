@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import org.clusterwright.core.diagram.Room;
+import org.clusterwright.core.diagram.DiagramSpace;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.ui.diagram.DiagramView;
@@ -229,7 +229,7 @@ class PictureTest {
 		assertNull(canvas().getToolTipText());
 		Pictures.choose("NETWORK");
 		Box supply = Pictures.box("psu1");
-		assertTrue(Pictures.zoom() >= Room.LEGIBLE, "opens too small to read: " + Pictures.zoom());
+		assertTrue(Pictures.zoom() >= DiagramSpace.LEGIBLE, "opens too small to read: " + Pictures.zoom());
 		assertTrue(Workbench.until(() -> {
 			Pictures.mouse(SWT.MouseMove, new Point(2, 2), 0);
 			Pictures.mouse(SWT.MouseMove, middle(supply), 0);

@@ -20,7 +20,7 @@ import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.apply.state.NodeState;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.ui.DesignServices;
@@ -50,7 +50,8 @@ final class ScriptedNodes implements Shells.Login {
 	/** Makes them a cman cluster that runs this design. */
 	void have(String text) {
 		Design design = design(text);
-		answers = OfflineState.of(design, design).nodes().stream().collect(Collectors.toMap(NodeState::name, node -> {
+		answers = OfflineState.of(design, design).nodes().stream()
+				.collect(Collectors.toMap(SurveyedNode::name, node -> {
 			Map<String, String> sections = new HashMap<>(node.sections());
 			sections.replaceAll((_, answer) -> Secrets.PLACEHOLDER.matcher(answer).replaceAll("s3cret"));
 			sections.put("macs", macs(design, node.name()));

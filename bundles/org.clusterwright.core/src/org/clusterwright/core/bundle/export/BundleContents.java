@@ -17,7 +17,7 @@ import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.bundle.ReadFiles;
 import org.clusterwright.core.bundle.packing.BundledChange;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.EarlierVersion;
 import org.clusterwright.core.bundle.packing.PackingFiles;
 import org.clusterwright.core.bundle.packing.PackingItem;
@@ -75,7 +75,7 @@ final class BundleContents {
 	private final List<String> suppliedWarnings;
 	private final Optional<SealedFiles> sealer;
 	private final Shipment shipment;
-	private final List<BundleEntry> cargo;
+	private final List<BundleEntry> collected;
 	/** The earlier files and scripts, for the way back from a change. */
 	private final Optional<BundleContents> back;
 	private final List<BundleEntry> documents = new ArrayList<>();
@@ -96,14 +96,14 @@ final class BundleContents {
 		readers = usersFiles.isEmpty() ? Map.of() : SuppliedReaders.of(cluster);
 		suppliedWarnings = SuppliedWarnings.of(shipment, list, readers);
 		sealer = request.seal().map(seal -> new SealedFiles(seal, request.time()));
-		cargo = shipment.cargo().isPresent() ? shipment.cargo().get().entries(read) : List.of();
+		collected = shipment.collected().isPresent() ? shipment.collected().get().entries(read) : List.of();
 		back = change.isPresent() ? Optional.of(earlier(change.get().earlier())) : Optional.empty();
 		PackingFiles packing = new PackingFiles(cluster, shipment);
 		if (withDocuments) {
 			ParallelTask<List<BundleEntry>> others = ParallelTask.of(() -> testPlanAndDiagrams(request));
 			others.start();
 			// The runbook is for a whole build, also in the bundles of a change.
-			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan()), shipment.cargo());
+			Shipment whole = change.isEmpty() ? shipment : shipment(request, cluster, PackingList.of(cluster, request.plan()), shipment.collected());
 			addBuild(new PackingText(cluster, whole, request.format()));
 			change.ifPresent(this::addChange);
 			if (sealsFiles()) {
@@ -130,7 +130,7 @@ final class BundleContents {
 		ScriptedDocument runbook = Manuals.runbook(request.plan(), packing);
 		document("runbook", packing.withSealedSecrets(runbook.document()));
 		next.dependOn(request.plan());
-		next.dependOn(cargo.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
+		next.dependOn(collected.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
 		if (cluster.unmanaged().isEmpty()) {
 			next.add("build", runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
 		}
@@ -150,11 +150,11 @@ final class BundleContents {
 
 	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list) throws IOException {
 		return shipment(request, cluster, list, request.packages().isEmpty() ? Optional.empty()
-				: Optional.of(CargoFolder.read(request.packages().get(), cluster.stack(), list)));
+				: Optional.of(CollectedFolder.read(request.packages().get(), cluster.stack(), list)));
 	}
 
 	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list,
-			Optional<Cargo> found) {
+			Optional<CollectedItems> found) {
 		return new Shipment(cluster, list, found, request.seal().map(seal -> name -> !seal.lacks(name)),
 				request.signer().isPresent());
 	}
@@ -182,16 +182,16 @@ final class BundleContents {
 	/** Whether others must not read the bundles. */
 	boolean isPrivate() {
 		return request.seal().isPresent() || request.holdsPasswords() || back.filter(BundleContents::isPrivate).isPresent()
-				|| cargo.stream().anyMatch(entry -> (entry.mode() & 04) == 0);
+				|| collected.stream().anyMatch(entry -> (entry.mode() & 04) == 0);
 	}
 
 	private boolean sealsFiles() {
-		return sealer.isPresent() && (SecretFiles.mayBeIn(request.plan()) || cargo.stream().anyMatch(this::isToBeSealed)
+		return sealer.isPresent() && (SecretFiles.mayBeIn(request.plan()) || collected.stream().anyMatch(this::isToBeSealed)
 				|| back.filter(BundleContents::sealsFiles).isPresent());
 	}
 
 	private boolean isToBeSealed(BundleEntry carried) {
-		return SealedFiles.takes(shipment.cargo().orElseThrow(), carried);
+		return SealedFiles.takes(shipment.collected().orElseThrow(), carried);
 	}
 
 	/** What stands in the place of the files that are sealed, by their paths in the bundle. */
@@ -200,7 +200,7 @@ final class BundleContents {
 		if (sealer.isEmpty()) {
 			return entries;
 		}
-		List<BundleEntry> plain = new ArrayList<>(cargo.stream().filter(this::isToBeSealed).toList());
+		List<BundleEntry> plain = new ArrayList<>(collected.stream().filter(this::isToBeSealed).toList());
 		for (NativeFile file : files.stream().filter(SecretFiles::mayBeSecret).toList()) {
 			if (file instanceof NativeFile.Step) {
 				entries.put(BundlePath.of(file), sealer.get().step(cluster.stack().name(), entry(file)));
@@ -223,7 +223,7 @@ final class BundleContents {
 		List<BundleEntry> entries = new ArrayList<>(documents);
 		entries.addAll(scripts);
 		entries.addAll(next.entries(tree.name()));
-		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name()) + PackingFiles.modes(cargo)));
+		entries.add(BundleEntry.of(PackingFiles.NAME, FILE, new PackingFiles(cluster, shipment).forScripts(tree.name()) + PackingFiles.modes(collected)));
 		Optional<NodeTree> earlier = back.flatMap(old -> old.request.plan().tree(tree.name()));
 		if (earlier.isPresent()) {
 			back.get().of(earlier.get()).entries().forEach(entry -> entries.add(entry.below(BundledChange.BACK)));
@@ -236,7 +236,7 @@ final class BundleContents {
 		Manifest manifest = new Manifest(gates, sources);
 		manifest.head(cluster, node, secrets, needed);
 		Map<String, BundleEntry> carried = new LinkedHashMap<>();
-		cargo.forEach(entry -> carried.put(entry.path(), entry));
+		collected.forEach(entry -> carried.put(entry.path(), entry));
 		Map<String, BundleEntry> sealed = sealed(files);
 		for (NativeFile file : files) {
 			BundleEntry entry = sealed.getOrDefault(BundlePath.of(file), entry(file));
@@ -351,7 +351,7 @@ final class BundleContents {
 
 	/** The user's packages that no node can take, each with the reason. */
 	List<String> packagesLeftOut() {
-		return shipment.cargo().map(Cargo::leftOut).orElse(List.of());
+		return shipment.collected().map(CollectedItems::leftOut).orElse(List.of());
 	}
 
 	EffectiveCluster cluster() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.clusterwright.core.bundle.BundleEntry;
-import org.clusterwright.core.bundle.packing.Cargo;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.SuppliedFile;
 import org.clusterwright.model.catalog.StackName;
 
@@ -26,9 +26,9 @@ record SealedFiles(SecretSeal seal, long time) {
 	private static final long LARGEST = 8 << 20;
 	private static final int LINE_LENGTH = 76;
 
-	static boolean takes(Cargo cargo, BundleEntry entry) {
+	static boolean takes(CollectedItems collected, BundleEntry entry) {
 		return entry.path().startsWith(SuppliedFile.DIRECTORY + "/")
-				&& (entry.size() <= SMALL || cargo.contentOf(entry.path()).isSecret());
+				&& (entry.size() <= SMALL || collected.contentOf(entry.path()).isSecret());
 	}
 
 	/** The sealed file, and the note for each of these, by their paths. */

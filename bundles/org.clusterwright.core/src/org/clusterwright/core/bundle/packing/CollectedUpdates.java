@@ -8,15 +8,15 @@ import java.util.TreeMap;
  *
  * @param unchecked the installed packages of which the collector could not tell whether they are current
  */
-public record CollectedUpdates(Cargo cargo, List<String> unchecked) {
+public record CollectedUpdates(CollectedItems collected, List<String> unchecked) {
 	/** The number of package files. */
 	public int count() {
-		return cargo.packages().values().stream().mapToInt(List::size).sum();
+		return collected.packages().values().stream().mapToInt(List::size).sum();
 	}
 
 	/** The same for every copy of the folder, and different for any other collection. */
 	public String identity() {
-		return new TreeMap<>(cargo.sums()).toString();
+		return new TreeMap<>(collected.sums()).toString();
 	}
 
 	/** A sentence without a full stop, for a list that is not empty. */

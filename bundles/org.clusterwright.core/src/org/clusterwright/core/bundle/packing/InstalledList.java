@@ -35,7 +35,8 @@ public record InstalledList(String text, List<String> packages) {
 		if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
 			throw new IOException(file + " is not a file with a list of packages" + advice);
 		}
-		List<String> lines = TextBytes.of(Files.readAllBytes(file)).lenient().replace("\0", "").lines().map(String::stripTrailing).toList();
+		List<String> lines = TextBytes.of(Files.readAllBytes(file)).lenient().replace("\0", "").lines()
+				.map(String::stripTrailing).toList();
 		boolean hasRpm = Stacks.named(stack).packaging().format() == Packaging.Format.RPM;
 		InstalledList list = hasRpm ? ofRpm(lines) : ofDpkg(lines);
 		if (list.packages.isEmpty()) {

@@ -26,7 +26,8 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 				text.append(line(item.kind().word(), item.name(), detail(item), item.file().orElse(""), item.why()));
 			}
 		}
-		shipment.cargo().ifPresent(cargo -> cargo.lost().forEach(file -> text.append(line("lost", file, "", "", ""))));
+		shipment.collected()
+				.ifPresent(collected -> collected.lost().forEach(file -> text.append(line("lost", file, "", "", ""))));
 		SiteServices site = new SiteServices(cluster);
 		site.names().forEach((name, why) -> text.append(line("name", name, site.keepsNameServers() ? "kept" : "", "",
 				why)));
@@ -35,8 +36,8 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 	}
 
 	/** More lines for {@link #NAME}, with the modes of the user's files. */
-	public static String modes(List<BundleEntry> cargo) {
-		return cargo.stream().filter(entry -> entry.path().startsWith("supplied/"))
+	public static String modes(List<BundleEntry> collected) {
+		return collected.stream().filter(entry -> entry.path().startsWith("supplied/"))
 				.map(entry -> line("mode", "", Integer.toOctalString(entry.mode()), entry.path(), ""))
 				.sorted().collect(Collectors.joining());
 	}
@@ -55,7 +56,8 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 
 	/** The text of packages.txt. Scripts read the first word of its lines, so all but packages is in comments. */
 	public String packagesText(List<RequiredPackage> needed) {
-		Map<String, List<String>> carried = new TreeMap<>(shipment.cargo().map(Cargo::packages).orElse(Map.of()));
+		Map<String, List<String>> carried =
+				new TreeMap<>(shipment.collected().map(CollectedItems::packages).orElse(Map.of()));
 		List<List<String>> rows = new ArrayList<>();
 		for (RequiredPackage one : needed) {
 			List<String> files = carried.remove(one.name());
@@ -68,7 +70,8 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 		if (!carried.isEmpty()) {
 			text.append("# Also in packages/:\n");
 			carried.forEach((name, files) -> files.forEach(file -> text
-					.append(String.format(Locale.ROOT, "%-16s  %s", name.replace(Cargo.FOREIGN, ""), file) + "\n")));
+					.append(String.format(Locale.ROOT, "%-16s  %s", name.replace(CollectedItems.FOREIGN, ""), file)
+					+ "\n")));
 		}
 		text.append("# Packages need their dependencies too. packing.txt lists all that must be carried.\n");
 		return text.toString();

@@ -15,18 +15,18 @@ public final class Shipment {
 	public static final String PUBLIC_KEY = "signer.gpg";
 
 	private final PackingList list;
-	private final Optional<Cargo> cargo;
+	private final Optional<CollectedItems> collected;
 	private final Optional<Predicate<String>> seal;
 
 	/** @param seal tells the secrets that have a value in secrets.gpg; empty if the bundles have no such file */
-	public Shipment(EffectiveCluster cluster, PackingList needed, Optional<Cargo> cargo,
+	public Shipment(EffectiveCluster cluster, PackingList needed, Optional<CollectedItems> collected,
 			Optional<Predicate<String>> seal, boolean isSigned) {
 		List<String> nodes = PackingList.names(cluster.nodes());
 		List<PackingItem> items = new ArrayList<>();
 		for (PackingItem item : needed.items()) {
 			if (item.kind() != Kind.RENEWAL) {
 				items.add(item);
-			} else if (cargo.filter(found -> found.has(item)).isPresent()) {
+			} else if (collected.filter(found -> found.has(item)).isPresent()) {
 				items.add(item.as(Kind.FILE));
 			}
 		}
@@ -39,7 +39,7 @@ public final class Shipment {
 			items.add(new PackingItem(Kind.PUBLIC_KEY, PUBLIC_KEY, "", "checking the signature", nodes));
 		}
 		list = new PackingList(items);
-		this.cargo = cargo;
+		this.collected = collected;
 		this.seal = seal;
 	}
 
@@ -56,12 +56,12 @@ public final class Shipment {
 		return list;
 	}
 
-	public Optional<Cargo> cargo() {
-		return cargo;
+	public Optional<CollectedItems> collected() {
+		return collected;
 	}
 
 	public boolean hasPackages() {
-		return cargo.filter(Cargo::hasPackages).isPresent();
+		return collected.filter(CollectedItems::hasPackages).isPresent();
 	}
 
 	/** Whether the nodes must have some packages already, or take them from a repository. */
@@ -84,12 +84,12 @@ public final class Shipment {
 
 	public boolean includes(PackingItem item) {
 		return item.kind() == Kind.SECRET ? seal.filter(has -> has.test(item.name())).isPresent()
-				: cargo.filter(found -> found.has(item)).isPresent();
+				: collected.filter(found -> found.has(item)).isPresent();
 	}
 
 	/** Whether a package manager has said what else this package needs, and all of that is there. */
 	public boolean hasDependencies(PackingItem item) {
-		return cargo.filter(found -> found.resolved().contains(item.name()) && found.lost().isEmpty()).isPresent();
+		return collected.filter(found -> found.resolved().contains(item.name()) && found.lost().isEmpty()).isPresent();
 	}
 
 	/** In a few words. */
@@ -116,10 +116,10 @@ public final class Shipment {
 	 */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
-		if (cargo.isEmpty()) {
+		if (collected.isEmpty()) {
 			return warnings;
 		}
-		warnings.addAll(cargo.get().links());
+		warnings.addAll(collected.get().links());
 		List<String> absent = new ArrayList<>();
 		List<String> unchecked = new ArrayList<>();
 		for (PackingItem item : list.items()) {
@@ -137,8 +137,8 @@ public final class Shipment {
 			warnings.add("packages missing from the bundles: " + String.join(", ", absent)
 					+ ". Each node must have them already; \"sh check.sh\" there tells");
 		}
-		if (!cargo.get().lost().isEmpty()) {
-			warnings.add("collected files are gone from the folder: " + String.join(", ", cargo.get().lost())
+		if (!collected.get().lost().isEmpty()) {
+			warnings.add("collected files are gone from the folder: " + String.join(", ", collected.get().lost())
 					+ ". Collect again");
 		} else if (!unchecked.isEmpty()) {
 			warnings.add("not checked: whether the dependencies of " + String.join(", ", unchecked) + " are there. "

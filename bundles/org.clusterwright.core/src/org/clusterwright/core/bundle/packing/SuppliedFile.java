@@ -40,7 +40,7 @@ public record SuppliedFile(String path, PackingItem item) {
 	public static List<SuppliedFile> carried(Shipment shipment) {
 		List<SuppliedFile> files = new ArrayList<>();
 		for (PackingItem item : shipment.list().of(Kind.FILE)) {
-			for (String path : shipment.cargo().map(cargo -> cargo.pathsOf(item)).orElse(List.of())) {
+			for (String path : shipment.collected().map(collected -> collected.pathsOf(item)).orElse(List.of())) {
 				files.add(new SuppliedFile(path.substring(DIRECTORY.length()), item));
 			}
 		}
@@ -48,7 +48,7 @@ public record SuppliedFile(String path, PackingItem item) {
 	}
 
 	public SuppliedContent content(Shipment shipment) {
-		return shipment.cargo().orElseThrow().contentOf(DIRECTORY + path);
+		return shipment.collected().orElseThrow().contentOf(DIRECTORY + path);
 	}
 
 	/** The ending also finds a form that is not known here, so that it does not stay behind alone. */

@@ -93,7 +93,8 @@ public record EditTrial(Entries entries, Optional<String> refusal, List<String> 
 			boolean isOwn = old.contains(one.eContainer()) || one instanceof DrbdResource || one instanceof Bond
 					|| one instanceof LogicalVolume;
 			if (!old.contains(one) && isThing && isOwn) {
-				titles.add(one.eContainer() instanceof Node ? ElementNames.own(one) : Things.title(Things.rowOf(one)));
+				titles.add(one.eContainer() instanceof Node ? ElementNames.own(one)
+						: CompoundRows.title(CompoundRows.rowOf(one)));
 			}
 		}
 		return titles.stream().distinct().toList();

@@ -51,7 +51,7 @@ public final class FormEdits {
 
 	private static EObject rename(Cluster design, Optional<EObject> row, Entries entries) {
 		EObject element = row.orElseThrow();
-		entries.explain("Renames " + Things.title(element) + " in all places that refer to it."
+		entries.explain("Renames " + CompoundRows.title(element) + " in all places that refer to it."
 				+ (element instanceof Pdu ? " A fence device of the same name is renamed too." : "")
 				+ (element instanceof Guest guest ? keptStorage(guest) : ""));
 		entries.field(FormFields.nameLabel(element), element, FormFields.NAME, "");

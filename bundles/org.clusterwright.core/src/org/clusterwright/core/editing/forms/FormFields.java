@@ -46,11 +46,11 @@ public final class FormFields {
 
 	/** Of any row that has one. */
 	public static final Property NAME = new PartProperty(
-			row -> Optional.of(row).filter(Named.class::isInstance).map(Things::namesake), FeatureProperty.name(),
+			row -> Optional.of(row).filter(Named.class::isInstance).map(CompoundRows::namesake), FeatureProperty.name(),
 			FormFields::rename);
 	/** Of a volume, a guest's disk, or a layer of storage. */
-	public static final Property SIZE = new PartProperty(Things::sized, SIZES,
-			(row, text) -> SIZES.write(Things.sized(row).orElseThrow(), text));
+	public static final Property SIZE = new PartProperty(CompoundRows::sized, SIZES,
+			(row, text) -> SIZES.write(CompoundRows.sized(row).orElseThrow(), text));
 	public static final Property PREFERRED_NODE = new PartProperty(
 			row -> Optional.of(row).filter(Guest.class::isInstance), PREFERS, (row, text) -> prefer((Guest) row, text));
 	public static final Property DEPEND = ofService("depend", ServiceEdits::dependencies);
@@ -74,7 +74,7 @@ public final class FormFields {
 	/** What is wrong with a row's {@link #SIZE}. Volumes that do not fit are reported at their group. */
 	public static List<Finding> sizeProblems(PlacedFindings findings, EObject row) {
 		List<Finding> problems = new ArrayList<>(findings.of(row, SIZE));
-		if (Things.sized(row).orElse(null) instanceof LogicalVolume volume) {
+		if (CompoundRows.sized(row).orElse(null) instanceof LogicalVolume volume) {
 			findings.in(volume.eContainer()).stream().filter(problem -> problem.code() == Code.VOLUMES_TOO_LARGE)
 					.forEach(problems::add);
 		}
@@ -93,7 +93,7 @@ public final class FormFields {
 	}
 
 	private static void rename(EObject row, String name) {
-		Named storage = (Named) Things.namesake(row);
+		Named storage = (Named) CompoundRows.namesake(row);
 		if (storage != row && ((Named) row).getName().equals(storage.getName() + "_fs")
 				&& !name.equals(storage.getName())) {
 			Renames.rename((Named) row, NextFree.unused(row, Literals.SERVICE_RESOURCE, name + "_fs"));

@@ -21,9 +21,9 @@ final class DiskProposal {
 	private static final String DEVICE = "device";
 
 	private final List<Machine> nodes;
-	private final Proposal proposal;
+	private final MachineProposal proposal;
 
-	DiskProposal(List<Machine> nodes, Proposal proposal) {
+	DiskProposal(List<Machine> nodes, MachineProposal proposal) {
 		this.nodes = nodes;
 		this.proposal = proposal;
 	}

@@ -24,7 +24,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 	 * @param given the user's answers; what is taken from the machines adapts to them
 	 */
 	public static MachineAnswers of(List<Machine> machines, Map<String, String> defaults, Map<String, String> given) {
-		Proposal proposal = new Proposal(defaults, given);
+		MachineProposal proposal = new MachineProposal(defaults, given);
 		if (!machines.isEmpty()) {
 			stack(machines, proposal);
 			List<Machine> nodes = nodes(machines, proposal);
@@ -57,7 +57,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 				.collect(Collectors.joining(", "));
 	}
 
-	private static void stack(List<Machine> machines, Proposal proposal) {
+	private static void stack(List<Machine> machines, MachineProposal proposal) {
 		List<Optional<StackName>> stacks = machines.stream().map(Machine::stack).distinct().toList();
 		stacks.getFirst().ifPresent(stack -> proposal.answer("stack", stack));
 		Optional<String> given = proposal.given("stack");
@@ -79,7 +79,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 	}
 
 	/** The template or the user may want another number of nodes. */
-	private static List<Machine> nodes(List<Machine> machines, Proposal proposal) {
+	private static List<Machine> nodes(List<Machine> machines, MachineProposal proposal) {
 		if (proposal.offers("nodes", String.valueOf(machines.size()))) {
 			proposal.answer("nodes", machines.size());
 		}
@@ -95,11 +95,11 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 		return machines.stream().limit(count).toList();
 	}
 
-	static int nodeCount(Proposal proposal) {
+	static int nodeCount(MachineProposal proposal) {
 		return (int) proposal.draft().questions().stream().filter(q -> q.id().matches("node\\.[0-9]+\\.name")).count();
 	}
 
-	private static void names(List<Machine> nodes, Proposal proposal) {
+	private static void names(List<Machine> nodes, MachineProposal proposal) {
 		List<String> names = nodes.stream().map(machine -> machine.name().orElse("")).toList();
 		List<String> domains = names.stream().filter(name -> name.contains(".")).map(name -> name.split("\\.", 2)[1])
 				.distinct().toList();
@@ -124,7 +124,7 @@ public record MachineAnswers(NewDesign draft, List<Remark> remarks) {
 		}
 	}
 
-	private static void kind(List<Machine> nodes, Proposal proposal) {
+	private static void kind(List<Machine> nodes, MachineProposal proposal) {
 		boolean virtual = nodes.stream().allMatch(machine -> machine.hypervisor().isPresent());
 		proposal.answer("machines", virtual ? "virtual" : "physical");
 		if (nodes.stream().allMatch(machine -> machine.hypervisor().equals(Optional.of("vmware")))

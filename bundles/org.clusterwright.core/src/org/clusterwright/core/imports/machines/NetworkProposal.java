@@ -21,12 +21,12 @@ final class NetworkProposal {
 	private static final List<String> NAMES = List.of(LAN, "cluster", "storage");
 
 	private final List<Machine> nodes;
-	private final Proposal proposal;
+	private final MachineProposal proposal;
 	/** By the network's name, what each node has on it. */
 	private final Map<String, List<Attachment>> found = new LinkedHashMap<>();
 	private final boolean virtual;
 
-	NetworkProposal(List<Machine> nodes, Proposal proposal) {
+	NetworkProposal(List<Machine> nodes, MachineProposal proposal) {
 		this.nodes = nodes;
 		this.proposal = proposal;
 		virtual = proposal.value("machines").equals("virtual");

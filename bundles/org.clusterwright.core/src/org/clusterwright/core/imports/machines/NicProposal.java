@@ -31,11 +31,11 @@ final class NicProposal {
 	}
 
 	private final List<Machine> nodes;
-	private final Proposal proposal;
+	private final MachineProposal proposal;
 	private final Map<String, List<Attachment>> found;
 	private final boolean virtual;
 
-	NicProposal(List<Machine> nodes, Proposal proposal, Map<String, List<Attachment>> found, boolean virtual) {
+	NicProposal(List<Machine> nodes, MachineProposal proposal, Map<String, List<Attachment>> found, boolean virtual) {
 		this.nodes = nodes;
 		this.proposal = proposal;
 		this.found = found;

@@ -64,20 +64,20 @@ final class DocumentRequests implements TextDocumentService {
 
 	@Override
 	public void didOpen(DidOpenTextDocumentParams params) {
-		TextDocumentItem document = Refusal.required(params.getTextDocument(), "textDocument");
-		designs.open(Refusal.required(document.getUri(), "uri"), document.getVersion(),
-				Refusal.required(document.getText(), "text"));
+		TextDocumentItem document = ErrorResponse.required(params.getTextDocument(), "textDocument");
+		designs.open(ErrorResponse.required(document.getUri(), "uri"), document.getVersion(),
+				ErrorResponse.required(document.getText(), "text"));
 	}
 
 	@Override
 	public void didChange(DidChangeTextDocumentParams params) {
-		VersionedTextDocumentIdentifier document = Refusal.required(params.getTextDocument(), "textDocument");
+		VersionedTextDocumentIdentifier document = ErrorResponse.required(params.getTextDocument(), "textDocument");
 		designs.change(document.getUri(), document.getVersion(), params.getContentChanges());
 	}
 
 	@Override
 	public void didClose(DidCloseTextDocumentParams params) {
-		designs.close(Refusal.required(params.getTextDocument(), "textDocument").getUri());
+		designs.close(ErrorResponse.required(params.getTextDocument(), "textDocument").getUri());
 	}
 
 	@Override
@@ -137,7 +137,7 @@ final class DocumentRequests implements TextDocumentService {
 
 	@Override
 	public CompletableFuture<WorkspaceEdit> rename(RenameParams params) {
-		String name = Refusal.required(params.getNewName(), "newName");
+		String name = ErrorResponse.required(params.getNewName(), "newName");
 		return at(params, (revision, offset) -> new Renames(editor).rename(revision, offset, name));
 	}
 
@@ -148,7 +148,7 @@ final class DocumentRequests implements TextDocumentService {
 
 	@Override
 	public CompletableFuture<List<? extends TextEdit>> rangeFormatting(DocumentRangeFormattingParams params) {
-		Range range = Refusal.required(params.getRange(), "range");
+		Range range = ErrorResponse.required(params.getRange(), "range");
 		return designs.ask(params.getTextDocument(), revision -> {
 			int start = offset(revision, range.getStart());
 			// An empty range means its line, but the length 0 would mean everything.
@@ -175,7 +175,7 @@ final class DocumentRequests implements TextDocumentService {
 		if (only != null && !only.contains(CodeActionKind.QuickFix) && !only.contains(CodeActionKind.Empty)) {
 			return CompletableFuture.completedFuture(List.of());
 		}
-		Range range = Refusal.required(params.getRange(), "range");
+		Range range = ErrorResponse.required(params.getRange(), "range");
 		return designs.ask(params.getTextDocument(), revision -> new Fixes(editor)
 				.between(revision, offset(revision, range.getStart()), offset(revision, range.getEnd())).stream()
 				.map(Either::<Command, CodeAction>forRight).toList());
@@ -187,7 +187,7 @@ final class DocumentRequests implements TextDocumentService {
 			return CompletableFuture.completedFuture(action);
 		}
 		Fixes.FixAll wanted = Fixes.FixAll.of(action);
-		return designs.ask(new TextDocumentIdentifier(Refusal.required(wanted.uri(), "data.uri")),
+		return designs.ask(new TextDocumentIdentifier(ErrorResponse.required(wanted.uri(), "data.uri")),
 				revision -> new Fixes(editor).resolve(revision, action, wanted));
 	}
 
@@ -208,6 +208,6 @@ final class DocumentRequests implements TextDocumentService {
 	}
 
 	private static int offset(Revision revision, Position position) {
-		return revision.text().offset(Refusal.required(position, "position"));
+		return revision.text().offset(ErrorResponse.required(position, "position"));
 	}
 }

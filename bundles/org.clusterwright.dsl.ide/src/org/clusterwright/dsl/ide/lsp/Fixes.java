@@ -31,7 +31,7 @@ record Fixes(Editor editor) {
 			if (action.getData() instanceof JsonObject data) {
 				return new Gson().fromJson(data, FixAll.class);
 			}
-			throw Refusal.of(ResponseErrorCode.InvalidParams, "the code action has lost its data");
+			throw ErrorResponse.of(ResponseErrorCode.InvalidParams, "the code action has lost its data");
 		}
 	}
 
@@ -80,19 +80,19 @@ record Fixes(Editor editor) {
 
 	CodeAction resolve(Revision revision, CodeAction action, FixAll wanted) {
 		if (!Objects.equals(wanted.version(), revision.version())) {
-			throw Refusal.outdated();
+			throw ErrorResponse.outdated();
 		}
 		ParsedDesign design = revision.design();
 		QuickFix fix = QuickFixes.at(design, wanted.offset()).stream().filter(f -> f.rule().equals(wanted.rule()))
-				.findFirst().orElseThrow(Refusal::outdated);
+				.findFirst().orElseThrow(ErrorResponse::outdated);
 		EditResult result = new QuickFixes(revision.language()).editAll(design.text(), fix, revision::isReplaced)
-				.orElseThrow(Refusal::outdated);
+				.orElseThrow(ErrorResponse::outdated);
 		EditResult.Edited edited = switch (result) {
 			case EditResult.Edited made -> made;
-			case EditResult.Rejected rejected -> throw Refusal.because(rejected.reason());
+			case EditResult.Rejected rejected -> throw ErrorResponse.because(rejected.reason());
 		};
 		if (!edited.affected().isEmpty()) {
-			throw Refusal.because("This " + danger(edited.affected()) + ". Fix the problems one at a time.");
+			throw ErrorResponse.because("This " + danger(edited.affected()) + ". Fix the problems one at a time.");
 		}
 		action.setEdit(editor.edit(revision, edited.replacements()));
 		return action;

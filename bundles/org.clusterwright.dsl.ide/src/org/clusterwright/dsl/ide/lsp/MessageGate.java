@@ -54,17 +54,17 @@ final class MessageGate implements Endpoint {
 	private void checkState(String method) {
 		boolean first = method.equals("initialize");
 		if (server.state() == Lifecycle.State.NEW && !first) {
-			throw Refusal.of(ResponseErrorCode.ServerNotInitialized, "send initialize first");
+			throw ErrorResponse.of(ResponseErrorCode.ServerNotInitialized, "send initialize first");
 		} else if (server.state() == Lifecycle.State.RUNNING && first) {
-			throw Refusal.of(ResponseErrorCode.InvalidRequest, "the server is already initialized");
+			throw ErrorResponse.of(ResponseErrorCode.InvalidRequest, "the server is already initialized");
 		} else if (server.state() == Lifecycle.State.SHUT_DOWN) {
-			throw Refusal.of(ResponseErrorCode.InvalidRequest, "the server is shut down; send exit");
+			throw ErrorResponse.of(ResponseErrorCode.InvalidRequest, "the server is shut down; send exit");
 		}
 	}
 
 	/** Some editors send an empty object to methods that take nothing, about which LSP4J would warn. */
 	private static Object checked(String method, Object parameter) {
-		return WITHOUT_PARAMETERS.contains(method) ? null : Refusal.required(parameter, "params");
+		return WITHOUT_PARAMETERS.contains(method) ? null : ErrorResponse.required(parameter, "params");
 	}
 
 	private ResponseErrorException refusal(String method, RuntimeException thrown) {
@@ -73,9 +73,9 @@ final class MessageGate implements Endpoint {
 			if (cause instanceof ResponseErrorException refusal) {
 				return refusal;
 			} else if (cause instanceof UnsupportedOperationException) {
-				return Refusal.of(ResponseErrorCode.MethodNotFound, method + " is not supported");
+				return ErrorResponse.of(ResponseErrorCode.MethodNotFound, method + " is not supported");
 			}
 		}
-		return Refusal.of(ResponseErrorCode.InternalError, faults.apply(thrown));
+		return ErrorResponse.of(ResponseErrorCode.InternalError, faults.apply(thrown));
 	}
 }

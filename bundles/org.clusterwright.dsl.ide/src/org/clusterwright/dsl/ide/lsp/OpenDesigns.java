@@ -115,7 +115,7 @@ final class OpenDesigns {
 
 	/** As {@link #ask}, but also answers if the text has changed since. Editors filter completions themselves. */
 	<T> CompletableFuture<T> askWhileTyping(TextDocumentIdentifier document, Function<Revision, T> question) {
-		Revision revision = current(Refusal.required(document, "textDocument").getUri());
+		Revision revision = current(ErrorResponse.required(document, "textDocument").getUri());
 		CompletableFuture<T> answer = new CompletableFuture<>();
 		worker.execute(() -> {
 			try {
@@ -124,20 +124,21 @@ final class OpenDesigns {
 					answer.complete(question.apply(revision));
 				}
 			} catch (CancellationException e) {
-				answer.completeExceptionally(Refusal.outdated());
+				answer.completeExceptionally(ErrorResponse.outdated());
 			} catch (ResponseErrorException e) {
 				answer.completeExceptionally(e);
 			} catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-				answer.completeExceptionally(Refusal.of(ResponseErrorCode.InternalError, faults.apply(e)));
+				answer.completeExceptionally(ErrorResponse.of(ResponseErrorCode.InternalError, faults.apply(e)));
 			}
 		});
 		return answer;
 	}
 
 	private Revision current(String uri) {
-		Revision revision = open.get(Refusal.required(uri, "uri"));
+		Revision revision = open.get(ErrorResponse.required(uri, "uri"));
 		if (revision == null) {
-			throw Refusal.of(ResponseErrorCode.InvalidParams, uri + " is not open; send textDocument/didOpen first");
+			throw ErrorResponse.of(ResponseErrorCode.InvalidParams, uri
+					+ " is not open; send textDocument/didOpen first");
 		}
 		return revision;
 	}

@@ -27,23 +27,23 @@ record Renames(Editor editor) {
 
 	WorkspaceEdit rename(Revision revision, int offset, String name) {
 		Symbol symbol = symbol(revision, offset).orElseThrow(
-				() -> Refusal.because("There is nothing to rename here. Put the cursor on a name."));
+				() -> ErrorResponse.because("There is nothing to rename here. Put the cursor on a name."));
 		Renaming renaming = new Renaming(revision.language(), revision.design(), symbol);
 		Optional<Renaming.Problem> problem = renaming.problem(name);
 		if (problem.isPresent()) {
 			return switch (problem.get()) {
 				case SAME -> editor.edit(revision, List.of());
-				case DUPLICATE -> throw Refusal.because(name + " already exists. Choose another name.");
-				case EMPTY, INVALID -> throw Refusal.because(
+				case DUPLICATE -> throw ErrorResponse.because(name + " already exists. Choose another name.");
+				case EMPTY, INVALID -> throw ErrorResponse.because(
 						"A name starts with a letter or digit and has up to 64 letters, digits and _ . + : @ -");
 			};
 		}
 		EditResult.Edited edited = switch (renaming.edit(revision.text().source(), name)) {
 			case EditResult.Edited made -> made;
-			case EditResult.Rejected rejected -> throw Refusal.because("Cannot rename: " + rejected.reason());
+			case EditResult.Rejected rejected -> throw ErrorResponse.because("Cannot rename: " + rejected.reason());
 		};
 		if (!edited.affected().isEmpty()) {
-			throw Refusal.because("Cannot rename: it " + Fixes.danger(edited.affected()) + ".");
+			throw ErrorResponse.because("Cannot rename: it " + Fixes.danger(edited.affected()) + ".");
 		}
 		tellMentions(revision, renaming);
 		return editor.edit(revision, edited.replacements());
@@ -64,7 +64,7 @@ record Renames(Editor editor) {
 		ParsedDesign design = revision.design();
 		design.syntaxError().ifPresent(error -> {
 			// The parser may have skipped references.
-			throw Refusal.because("Cannot rename" + Problems.syntaxFirst(error));
+			throw ErrorResponse.because("Cannot rename" + Problems.syntaxFirst(error));
 		});
 		return Symbol.at(design, offset);
 	}

@@ -5,15 +5,15 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.desk.PlanReport;
-import org.clusterwright.apply.run.Outcome;
-import org.clusterwright.apply.run.Progress;
+import org.clusterwright.apply.run.ApplyOutcome;
+import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.model.text.VisibleText;
 import org.eclipse.osgi.util.NLS;
 
 /** How one apply is going, or how it went. For any thread. */
-final class ApplyRun implements Progress {
+final class ApplyRun implements ApplyProgress {
 	static final int MOST_LINES = 20_000;
 
 	private final PlanReport report;
@@ -23,7 +23,7 @@ final class ApplyRun implements Progress {
 	private volatile int stepsStarted;
 	private volatile int stepsDone;
 	private volatile boolean isCancelled;
-	private volatile Reading<Outcome> result = Reading.none();
+	private volatile Reading<ApplyOutcome> result = Reading.none();
 
 	/** @param next to be passed to the next call of {@link ApplyRun#linesFrom} */
 	record Lines(List<String> lines, long next) {
@@ -98,7 +98,7 @@ final class ApplyRun implements Progress {
 		isCancelled = true;
 	}
 
-	void end(Reading<Outcome> ended) {
+	void end(Reading<ApplyOutcome> ended) {
 		result = ended;
 	}
 
@@ -107,12 +107,12 @@ final class ApplyRun implements Progress {
 	}
 
 	/** Empty while it runs, and if it was refused or has broken off. */
-	Optional<Outcome> outcome() {
+	Optional<ApplyOutcome> outcome() {
 		return result.value();
 	}
 
 	Optional<String> failure() {
-		return result.failure().or(() -> outcome().flatMap(Outcome::failure));
+		return result.failure().or(() -> outcome().flatMap(ApplyOutcome::failure));
 	}
 
 	boolean hasSucceeded() {

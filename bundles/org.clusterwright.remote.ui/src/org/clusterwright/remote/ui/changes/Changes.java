@@ -59,7 +59,7 @@ public final class Changes {
 	private final Display display = Display.getCurrent();
 	private final ListenerList<Runnable> listeners = new ListenerList<>();
 	private final AtomicBoolean isUpdatePending = new AtomicBoolean();
-	private final NodeLogin ownLogin;
+	private final DesktopLogin ownLogin;
 	private Shells.Login login;
 	private Thread worker;
 	private String activity = "";
@@ -75,7 +75,7 @@ public final class Changes {
 
 	private Changes(LiveCluster cluster) {
 		this.cluster = cluster;
-		ownLogin = new NodeLogin(cluster);
+		ownLogin = new DesktopLogin(cluster);
 		login = ownLogin;
 		cluster.addListener(() -> {
 			if (!isConnected()) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.remote.ui.logs.Passage.Style;
 import org.clusterwright.status.incidents.Diagnosis;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.logs.LogEvent;
 import org.clusterwright.status.logs.LogStory;
 import org.clusterwright.status.logs.OtherProblems;
@@ -29,7 +29,7 @@ final class Paragraphs {
 	static List<List<Passage>> ofAnswer(Findings findings, History history, List<String> unread) {
 		Paragraphs text = new Paragraphs();
 		Diagnosis diagnosis = findings.diagnosis();
-		List<Verdict> wrong = diagnosis.stillWrong();
+		List<IncidentVerdict> wrong = diagnosis.stillWrong();
 		diagnosis.standing().forEach(sentence -> text.add(Style.STEP, sentence));
 		text.verdicts(Messages.story_wrong, wrong);
 		text.verdicts(diagnosis.isCalm() ? Messages.story_over : Messages.story_earlier, diagnosis.over());
@@ -68,13 +68,13 @@ final class Paragraphs {
 				new Passage(Style.ELEMENT, element, -1)));
 	}
 
-	private void verdicts(String title, List<Verdict> verdicts) {
+	private void verdicts(String title, List<IncidentVerdict> verdicts) {
 		if (!verdicts.isEmpty()) {
 			add(Style.SECTION, title);
 		}
-		for (Verdict verdict : verdicts.stream().limit(MOST).toList()) {
+		for (IncidentVerdict verdict : verdicts.stream().limit(MOST).toList()) {
 			add(verdict.isOver() ? Style.TITLE : Style.TROUBLE,
-					verdict.certainty() == Verdict.Certainty.SHOWN ? verdict.title() : verdict.heading());
+					verdict.certainty() == IncidentVerdict.Certainty.SHOWN ? verdict.title() : verdict.heading());
 			detail(Messages.story_cause, verdict.cause());
 			verdict.settings().forEach(setting -> detail(Messages.story_setting, setting));
 			detail(Messages.story_outcome, verdict.outcome());
@@ -103,7 +103,7 @@ final class Paragraphs {
 				new Object[] { group.count(), String.join(", ", group.hosts()), group.program(), group.example() }));
 	}
 
-	private void quote(Verdict.Quote quote) {
+	private void quote(IncidentVerdict.Quote quote) {
 		all.add(List.of(new Passage(Style.QUOTE, quote.text(), quote.line())));
 	}
 

@@ -9,7 +9,7 @@ import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.ClusterWatch;
 import org.clusterwright.status.Judgement;
 import org.clusterwright.status.NodeState;
-import org.clusterwright.status.incidents.Verdict;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.live.LiveNode;
 import org.clusterwright.status.logs.LogMoment;
 import org.eclipse.core.runtime.ILog;
@@ -29,7 +29,7 @@ final class IncidentWatch {
 	private final Runnable changed;
 	private List<?> signs = List.of();
 	private RecentIncidents recent = RecentIncidents.NONE;
-	private Optional<Verdict> last = Optional.empty();
+	private Optional<IncidentVerdict> last = Optional.empty();
 	private int readsLeft;
 	private boolean isBusy;
 	private boolean hasEnded;
@@ -80,7 +80,7 @@ final class IncidentWatch {
 	private void take(RecentIncidents next) {
 		recent = next;
 		// An incident stays if its lines are merely out of reach, but not if more lines have shown that it was none.
-		Optional<Verdict> kept = last.filter(old -> !next.unread().isEmpty()
+		Optional<IncidentVerdict> kept = last.filter(old -> !next.unread().isEmpty()
 				|| next.since().orElse(Long.MAX_VALUE) > old.time());
 		last = next.last().filter(now -> kept.isEmpty() || now.end() >= kept.get().time()).or(() -> kept);
 		if (!hasEnded) {
@@ -106,7 +106,7 @@ final class IncidentWatch {
 				: text + " " + NLS.bind(Messages.incident_unread, String.join(", ", recent.unread()));
 	}
 
-	private String describe(Verdict verdict) {
+	private String describe(IncidentVerdict verdict) {
 		// Nobody knows what became of one that was still going on when its lines were last read.
 		boolean isCurrent = verdict.isOver() || recent.diagnosis().verdicts().contains(verdict);
 		long others = recent.diagnosis().stillWrong().size() - (isCurrent && !verdict.isOver() ? 1 : 0);

@@ -21,8 +21,8 @@ import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.incidents.Configuration;
 import org.clusterwright.status.incidents.Diagnosis;
 import org.clusterwright.status.incidents.EvidenceSet;
+import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.LogEvidence;
-import org.clusterwright.status.incidents.Verdict;
 import org.clusterwright.status.live.LiveNode;
 import org.clusterwright.status.logs.EventRules;
 import org.clusterwright.status.logs.JournalText;
@@ -80,9 +80,9 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 		// It names the services. Its settings are not shown here, so they need no place.
 		Optional<Configuration> configuration = design.map(Stacks::effective).flatMap(Stacks::resources)
 				.map(cib -> new Configuration(cib, Optional.empty(), _ -> ""));
-		EvidenceSet dossier = new EvidenceSet(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
-		dossier.addStatus(status);
-		return new RecentIncidents(dossier.judge(Map.of()), nodeEvents,
+		EvidenceSet evidenceSet = new EvidenceSet(evidence, configuration, Long.MIN_VALUE, Long.MAX_VALUE);
+		evidenceSet.addStatus(status);
+		return new RecentIncidents(evidenceSet.judge(Map.of()), nodeEvents,
 				begins.values().stream().max(Long::compare), until, unread);
 	}
 
@@ -100,14 +100,14 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 	}
 
 	/** Of the latest verdicts, that on a node, or else one that is still wrong, rather than their side effects. */
-	Optional<Verdict> last() {
-		long latest = diagnosis.verdicts().stream().mapToLong(Verdict::time).max().orElse(0);
+	Optional<IncidentVerdict> last() {
+		long latest = diagnosis.verdicts().stream().mapToLong(IncidentVerdict::time).max().orElse(0);
 		return diagnosis.verdicts().stream().filter(verdict -> verdict.end() >= latest - TOGETHER_MILLIS)
 				// A recovery must not stand for trouble that began after it.
 				.filter(verdict -> !verdict.isOver()
 						|| diagnosis.stillWrong().stream().noneMatch(open -> open.time() > verdict.end()))
-				.min(Comparator.comparing((Verdict verdict) -> quoted(verdict).findAny().isEmpty())
-						.thenComparing(Verdict::isOver).thenComparingLong(verdict -> -verdict.end()));
+				.min(Comparator.comparing((IncidentVerdict verdict) -> quoted(verdict).findAny().isEmpty())
+						.thenComparing(IncidentVerdict::isOver).thenComparingLong(verdict -> -verdict.end()));
 	}
 
 	/** Whether the node was fenced and has not rejoined since. */
@@ -117,7 +117,7 @@ record RecentIncidents(Diagnosis diagnosis, Map<String, LogEvent> nodeEvents, Op
 						&& LogFilter.isWanted(event.about().orElseThrow().name(), List.of(node)));
 	}
 
-	private Stream<LogEvent> quoted(Verdict verdict) {
+	private Stream<LogEvent> quoted(IncidentVerdict verdict) {
 		return verdict.lines().stream().filter(nodeEvents::containsKey).map(nodeEvents::get);
 	}
 }

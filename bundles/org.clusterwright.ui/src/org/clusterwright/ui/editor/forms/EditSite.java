@@ -11,11 +11,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.clusterwright.apply.offline.Baseline;
-import org.clusterwright.apply.offline.Outlook;
+import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.Removal;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormEdit;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.ClusterEditor;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
@@ -92,7 +92,7 @@ public final class EditSite {
 
 	private void tellResizing(String before) {
 		Supplier<List<Baseline>> baselines = editor.forms().baselines();
-		ask(text -> Outlook.ofResizing(DesignServices.language(), baselines, before, text),
+		ask(text -> EditPreview.ofResizing(DesignServices.language(), baselines, before, text),
 				outlook -> outlook.ifPresent(this::notice));
 	}
 
@@ -103,7 +103,7 @@ public final class EditSite {
 			List<Baseline> known = baselines.get();
 			boolean isGuess = known.stream().allMatch(one -> one.equals(Baseline.opened(one.text())));
 			return Map.entry(isGuess ? FormMessages.forms_outlookUnknown : FormMessages.forms_outlook,
-					known.isEmpty() ? List.<String>of() : Outlook.of(DesignServices.language(), text, after));
+					known.isEmpty() ? List.<String>of() : EditPreview.of(DesignServices.language(), text, after));
 		}, found -> done.accept(found.getKey(), found.getValue()));
 	}
 
@@ -143,7 +143,7 @@ public final class EditSite {
 	/** Removes an element, and first asks if that reaches beyond it. */
 	public void remove(EObject element, Runnable then) {
 		ElementPath path = ElementPath.of(element);
-		String title = Things.title(element);
+		String title = CompoundRows.title(element);
 		GuidedDialog.run(this, NLS.bind(FormMessages.forms_removeAsk, title), FormMessages.forms_removeTitle,
 				(design, decisions) -> Removal.remove(
 						path.find(design).orElseThrow(() -> new RefusedEdit(FormMessages.forms_gone)), decisions),

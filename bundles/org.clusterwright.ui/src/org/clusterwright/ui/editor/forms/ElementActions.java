@@ -11,8 +11,8 @@ import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.Reordering;
 import org.clusterwright.core.editing.edits.ServiceList;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormEdit;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
@@ -65,7 +65,7 @@ public final class ElementActions {
 	public ElementActions(ElementTree tree) {
 		this.tree = tree;
 		menus = new ActionMenus(tree);
-		onInsert = () -> menus.add(changeable().map(element -> Things.isVolume(element) ? "add-volume" : additionOf(element.eClass())).orElse(""));
+		onInsert = () -> menus.add(changeable().map(element -> CompoundRows.isVolume(element) ? "add-volume" : additionOf(element.eClass())).orElse(""));
 		tree.control().addListener(SWT.KeyDown, e -> {
 			boolean alt = (e.stateMask & SWT.MODIFIER_MASK) == SWT.ALT;
 			if (tree.hasSeveralSelected()) {

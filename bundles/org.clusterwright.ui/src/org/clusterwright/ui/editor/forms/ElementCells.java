@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.core.editing.forms.Things;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.properties.PlacedFindings;
 import org.clusterwright.core.editing.properties.Property;
 import org.clusterwright.core.editing.session.TypedValues.Typed;
@@ -68,7 +68,7 @@ final class ElementCells {
 			return column.property().map(property -> state.findings().of(element, property)).orElse(List.of());
 		}
 		// A node is on several pages, and each marks it only for what can be fixed there.
-		return Things.parts(element).stream().flatMap(part -> state.findings().in(part).stream())
+		return CompoundRows.parts(element).stream().flatMap(part -> state.findings().in(part).stream())
 				.filter(problem -> !(element instanceof Node) || state.findings().area(problem) == tree.page().area())
 				.filter(problem -> !isOfLaterResource(state, element, problem)).toList();
 	}

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.CuringAdd;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.model.design.Bond;
@@ -86,7 +86,7 @@ final class FormFixes {
 	private static String nothingToFix(DesignFormPage page) {
 		return page.outline().flatMap(outline -> outline.tree().selectedElement())
 				.filter(row -> !ElementColumn.isStandIn(row))
-				.map(row -> NLS.bind(OutlineMessages.nothingToFixIn, Things.title(row)))
+				.map(row -> NLS.bind(OutlineMessages.nothingToFixIn, CompoundRows.title(row)))
 				.orElse(OutlineMessages.nothingToFix);
 	}
 
@@ -98,7 +98,7 @@ final class FormFixes {
 			return List.of();
 		}
 		// A bond's parameters are in the statement around it.
-		List<EObject> parts = row instanceof Bond ? List.of(row.eContainer()) : Things.parts(row);
+		List<EObject> parts = row instanceof Bond ? List.of(row.eContainer()) : CompoundRows.parts(row);
 		List<Finding> problems = new ArrayList<>();
 		parts.forEach(part -> problems.addAll(state.findings().in(part)));
 		if (row instanceof Bond) {

@@ -14,8 +14,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.editing.edits.ElementNames;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.NativeStatements;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Bonds;
@@ -257,7 +257,7 @@ public final class Outline {
 	void select(EObject element) {
 		for (EObject around = element; around != null; around = around.eContainer()) {
 			EObject one = around instanceof Bonds bonds && !bonds.getBonds().isEmpty() ? bonds.getBonds().get(0)
-					: Things.rowOf(around);
+					: CompoundRows.rowOf(around);
 			Optional<ElementPath> row = Stream.concat(Stream.of(one), headings.stream()
 					.filter(heading -> heading.holds.test(one)).map(heading -> heading.row))
 					.map(ElementPath::of).filter(path -> tree.element(path).isPresent()).findFirst();

@@ -3,7 +3,7 @@ package org.clusterwright.ui.editor.forms;
 import java.util.List;
 
 import org.clusterwright.core.editing.constraints.ConstraintRow;
-import org.clusterwright.core.editing.forms.Things;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.eclipse.emf.ecore.EObject;
 
 /** The constraints of a tree's selected row. One refresh of the page asks for them several times. */
@@ -22,7 +22,7 @@ final class SelectedConstraints {
 		if (row != selected) {
 			selected = row;
 			rows = row == null ? List.of()
-					: ConstraintRow.about(tree.page().state().orElseThrow().effective(), Things.parts(row));
+					: ConstraintRow.about(tree.page().state().orElseThrow().effective(), CompoundRows.parts(row));
 		}
 		return rows;
 	}

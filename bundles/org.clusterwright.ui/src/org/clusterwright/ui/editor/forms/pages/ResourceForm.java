@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 
 import org.clusterwright.core.editing.edits.CibResourceEdits;
 import org.clusterwright.core.editing.edits.OperationSlot;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.CibRows;
 import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.core.editing.properties.ResourceRows;
@@ -59,10 +59,10 @@ final class ResourceForm {
 
 	private static void names(FormSection section) {
 		for (String label : List.of("Name", "Address", "Unit")) {
-			section.where(row -> FormFields.nameLabel(row).equals(label) && !Things.isVolume(row))
+			section.where(row -> FormFields.nameLabel(row).equals(label) && !CompoundRows.isVolume(row))
 					.text("resource-" + label.toLowerCase(Locale.ROOT), label + ":", FeatureProperty.name());
 		}
-		section.where(Things::isVolume).text("mount-name", FormMessages.services_resource + ":",
+		section.where(CompoundRows::isVolume).text("mount-name", FormMessages.services_resource + ":",
 				FeatureProperty.name());
 		section.where(row -> FormFields.nameLabel(row).equals("DRBD resource")).choice("resource-drbd",
 				OutlineMessages.drbdName, FormFields.DRBD_RESOURCE);

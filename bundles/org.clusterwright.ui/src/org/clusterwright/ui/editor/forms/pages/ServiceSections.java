@@ -20,8 +20,8 @@ import org.clusterwright.core.editing.edits.ServiceList;
 import org.clusterwright.core.editing.facts.AgentFacts;
 import org.clusterwright.core.editing.facts.ResourceOutline;
 import org.clusterwright.core.editing.facts.ResourceTitles;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormFields;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.core.editing.properties.ParameterRow;
@@ -67,11 +67,11 @@ final class ServiceSections {
 		outline.labels(this::title);
 		outline.heading(OutlineMessages.services, this::roots).section().note(OutlineMessages.servicesNote);
 		menus();
-		FormSection volume = outline.form(OutlineMessages.volumeTitle, row -> Optional.of(row).filter(Things::isVolume))
-				.about(tree, row -> row.map(Things::namesake));
+		FormSection volume = outline.form(OutlineMessages.volumeTitle, row -> Optional.of(row).filter(CompoundRows::isVolume))
+				.about(tree, row -> row.map(CompoundRows::namesake));
 		volume.text("volume-name", FormMessages.forms_name, FormFields.NAME);
 		volume.text("volume-size", FormMessages.storage_size, FormFields.SIZE);
-		volume.fact("volume-storage", OutlineMessages.storage, Things::layers);
+		volume.fact("volume-storage", OutlineMessages.storage, CompoundRows::layers);
 		volume.note(OutlineMessages.volumeNote);
 		ResourceForm.fill(outline, FormMessages.services_resource);
 		FormSection configured = outline.form(FormMessages.services_resource, row -> resources.source(row)
@@ -95,8 +95,8 @@ final class ServiceSections {
 	/** How the cluster runs a guest, below the guest's own fields. */
 	void guests() {
 		FormSection vm = outline.form(FormMessages.services_vm,
-				row -> Things.parts(row).stream().filter(VmService.class::isInstance).findFirst()).about(tree);
-		vm.where(one -> Things.rowOf(one) == one).choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
+				row -> CompoundRows.parts(row).stream().filter(VmService.class::isInstance).findFirst()).about(tree);
+		vm.where(one -> CompoundRows.rowOf(one) == one).choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
 		vm.choice("vm-migrate", FormMessages.services_migrate, SettingProperty.of("migrate"));
@@ -145,7 +145,7 @@ final class ServiceSections {
 			resources = new ResourceOutline(state.effective());
 		}
 		return Stream.<EObject>concat(state.cluster().getStatements().stream().filter(one -> one instanceof Service
-				|| one instanceof VmService && Things.rowOf(one) == one),
+				|| one instanceof VmService && CompoundRows.rowOf(one) == one),
 				resources.roots().stream().filter(row -> resources.source(row).map(ServiceSections::isConfigured)
 				.orElse(!FormArea.isFenceDevice(row)))).toList();
 	}
@@ -163,7 +163,7 @@ final class ServiceSections {
 
 	private String title(EObject row) {
 		return switch (row) {
-			case ServiceResource mount when Things.isVolume(mount) -> Things.title(mount);
+			case ServiceResource mount when CompoundRows.isVolume(mount) -> CompoundRows.title(mount);
 			case ServiceResource started -> ResourceTitles.of(listed.effective(), started);
 			case ResourceStatement stated -> (stated.getAgent() == null ? stated.getKind() + " " : "")
 					+ ResourceTitles.of(listed.effective(), stated);

@@ -19,9 +19,9 @@ import org.clusterwright.core.editing.constraints.ConstraintRow;
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.ServiceEdits;
 import org.clusterwright.core.editing.edits.ServiceList;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.FormFields;
 import org.clusterwright.core.editing.forms.RepositoryProperty;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.core.editing.properties.GuestDiskProperty;
@@ -102,11 +102,11 @@ public final class ServicesPage extends DesignFormPage {
 	private List<? extends EObject> children(EObject row) {
 		if (row.eContents().stream().anyMatch(ServiceList::lists)) {
 			return row instanceof Service one ? ServiceList.of(state().orElseThrow().effective(), one).stream()
-					.filter(resource -> Things.rowOf(resource) == resource).toList() : List.of();
+					.filter(resource -> CompoundRows.rowOf(resource) == resource).toList() : List.of();
 		}
 		return row.eContents().stream().filter(one -> one instanceof ServiceResource || one instanceof ResourceStatement
 				|| one instanceof GuestDisk || one instanceof GuestNic || one instanceof DomainMember)
-				.flatMap(one -> Things.rowOf(one) == one ? Stream.of(one) : children(one).stream()).toList();
+				.flatMap(one -> CompoundRows.rowOf(one) == one ? Stream.of(one) : children(one).stream()).toList();
 	}
 
 	private void guests(Outline outline) {
@@ -121,7 +121,7 @@ public final class ServicesPage extends DesignFormPage {
 		FormSection disk = outline.form(OutlineMessages.guestDisk, GuestDisk.class);
 		disk.choice("disk-volume", FormMessages.services_columnVolume + ":", new GuestDiskProperty());
 		disk.text("disk-size", FormMessages.storage_size, FormFields.SIZE);
-		disk.fact("disk-storage", OutlineMessages.storage, Things::layers);
+		disk.fact("disk-storage", OutlineMessages.storage, CompoundRows::layers);
 		disk.fact("disk-device", FormMessages.volumes_device, (cluster, one) -> disk(one).map(found -> found.device()
 				.map(path -> path + " → " + found.target().value())));
 		outline.form(OutlineMessages.guestNic, GuestNic.class).fields("nic",
@@ -134,7 +134,7 @@ public final class ServicesPage extends DesignFormPage {
 		section.text("memory", FormMessages.services_memory, SettingProperty.of("memory"));
 		section.text("cpus", FormMessages.services_cpus, SettingProperty.of("cpus"));
 		section.text("guest-size", OutlineMessages.diskSize, FormFields.SIZE);
-		section.fact("guest-storage", OutlineMessages.storage, Things::layers);
+		section.fact("guest-storage", OutlineMessages.storage, CompoundRows::layers);
 		section.where(ServicesPage::isOnDrbdOfOtherName).fact("guest-storage-name", "",
 				(cluster, guest) -> Optional.of(Effective.derived(OutlineMessages.drbdKeepsName, guest,
 						"the design's storage")));

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import org.clusterwright.core.editing.edits.Decisions;
+import org.clusterwright.core.editing.forms.CompoundRows;
 import org.clusterwright.core.editing.forms.EditTrial;
 import org.clusterwright.core.editing.forms.Entries;
 import org.clusterwright.core.editing.forms.FormEdit;
-import org.clusterwright.core.editing.forms.Things;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.ui.AreaDialog;
@@ -304,7 +304,7 @@ final class ValuesDialog extends AreaDialog {
 		isEditing = true;
 		Entries entries = new Entries(typed, new Decisions(Map.of()));
 		AtomicReference<ElementPath> made = new AtomicReference<>();
-		site.edit(title(edit), design -> made.set(ElementPath.of(Things.rowOf(edit.apply(design,
+		site.edit(title(edit), design -> made.set(ElementPath.of(CompoundRows.rowOf(edit.apply(design,
 				row.flatMap(path -> path.find(design)), entries)))), result -> finish(result, made.get()));
 	}
 
