@@ -25,7 +25,7 @@ final class GzipMembers extends ProxyOutputStream {
 	/** The file stays open when this is closed. */
 	GzipMembers(OutputStream file) throws IOException {
 		super(OutputStream.nullOutputStream());
-		this.file = CloseShieldOutputStream.wrap(file);
+		this.file = file;
 		compress();
 	}
 
@@ -36,7 +36,7 @@ final class GzipMembers extends ProxyOutputStream {
 	/** Compresses what follows. */
 	void compress() throws IOException {
 		out.close();
-		out = compressing(file);
+		out = compressing(CloseShieldOutputStream.wrap(file));
 	}
 
 	/** Writes what follows as it is. */
