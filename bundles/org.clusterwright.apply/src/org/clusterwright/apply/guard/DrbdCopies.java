@@ -76,14 +76,22 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 
 	/** The nodes whose kernels lack it, although Pacemaker has started it there. */
 	private List<String> missing(String resource) {
-		List<String> started = state.cib().stream().flatMap(cib -> agents(cib).entrySet().stream())
-				.filter(agent -> agent.getValue().equals(resource)).flatMap(agent -> state.quorateMonitor().stream()
-						.flatMap(monitor -> monitor.running().getOrDefault(agent.getKey(), List.of()).stream()))
-				.toList();
-		return state.nodes().stream().filter(node -> started.contains(draft.uname(node))).map(SurveyedNode::name)
-				.filter(node -> !copies(resource).containsKey(node)).toList();
+		List<String> started = new ArrayList<>();
+		if (state.cib().isPresent() && state.quorateMonitor().isPresent()) {
+			for (Map.Entry<String, String> agent : agents(state.cib().get()).entrySet()) {
+				if (agent.getValue().equals(resource)) {
+					started.addAll(state.quorateMonitor().get().running().getOrDefault(agent.getKey(), List.of()));
+				}
+			}
+		}
+		List<String> missing = new ArrayList<>();
+		for (SurveyedNode node : state.nodes()) {
+			if (started.contains(draft.uname(node)) && !copies(resource).containsKey(node.name())) {
+				missing.add(node.name());
+			}
+		}
+		return missing;
 	}
-
 	private String describe(String resource) {
 		List<String> faults = faults(resource);
 		return "The DRBD resource " + resource + " is " + (faults.isEmpty() ? "not in sync" : WordList.of(faults));
@@ -91,11 +99,17 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 
 	/** Why the data cannot do without a node, in sentences. */
 	public Optional<String> whyNeeded(String node) {
-		return whyUnknown().or(() -> names().stream().filter(resource -> !isSpare(resource, node)).findFirst()
-				.map(resource -> describe(resource) + ", so " + node + " may have the only current copy. "
-						+ advice(resource)));
+		if (whyUnknown().isPresent()) {
+			return whyUnknown();
+		}
+		for (String resource : names()) {
+			if (!isSpare(resource, node)) {
+				return Optional.of(describe(resource) + ", so " + node + " may have the only current copy. "
+						+ advice(resource));
+			}
+		}
+		return Optional.empty();
 	}
-
 	private boolean isSpare(String resource, String node) {
 		Map<String, DrbdState.Resource> others = copies(resource);
 		DrbdState.Resource own = others.remove(node);
@@ -115,21 +129,32 @@ public record DrbdCopies(Draft draft, ClusterState state) {
 
 	/** Why a node must not take over from the primary, in sentences. */
 	public Optional<String> whyStale(String resource, String uname) {
+		if (whyUnknown().isPresent() || isCurrent(resource, uname)) {
+			return whyUnknown();
+		}
+		return Optional.of(describe(resource) + ", so " + uname + " would be promoted with old data. "
+				+ advice(resource));
+	}
+
+	private boolean isCurrent(String resource, String uname) {
 		Map<String, DrbdState.Resource> copies = copies(resource);
-		Optional<DrbdState.Resource> own = state.nodes().stream().filter(node -> draft.uname(node).equals(uname))
-				.findFirst().map(node -> copies.get(node.name()));
-		boolean isCurrent = own.map(copy -> copy.isPrimary() || copy.hasCurrentPeer()
-				|| copy.isConnected() && copy.isUpToDate())
-				.orElse(copies.values().stream().allMatch(DrbdState.Resource::isConnected));
-		return whyUnknown().or(() -> isCurrent ? Optional.empty() : Optional.of(describe(resource) + ", so " + uname
-				+ " would be promoted with old data. " + advice(resource)));
+		for (SurveyedNode node : state.nodes()) {
+			DrbdState.Resource own = copies.get(node.name());
+			if (own != null && draft.uname(node).equals(uname)) {
+				return own.isPrimary() || own.hasCurrentPeer() || own.isConnected() && own.isUpToDate();
+			}
+		}
+		return copies.values().stream().allMatch(DrbdState.Resource::isConnected);
 	}
-
 	private Optional<String> whyUnknown() {
-		return state.nodes().stream().flatMap(node -> node.drbd().whyUnknown().map(reason -> "The state of DRBD on "
-				+ node.name() + " is not known: " + reason + ".").stream()).findFirst();
+		for (SurveyedNode node : state.nodes()) {
+			Optional<String> reason = node.drbd().whyUnknown();
+			if (reason.isPresent()) {
+				return Optional.of("The state of DRBD on " + node.name() + " is not known: " + reason.get() + ".");
+			}
+		}
+		return Optional.empty();
 	}
-
 	private String advice(String resource) {
 		Map<String, DrbdState.Resource> copies = copies(resource);
 		if (copies.values().stream().anyMatch(DrbdState.Resource::isStandAlone) && copies.size() > 1) {

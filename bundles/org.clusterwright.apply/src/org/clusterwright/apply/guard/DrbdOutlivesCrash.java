@@ -34,12 +34,15 @@ public record DrbdOutlivesCrash(Draft draft, String name) implements Preconditio
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		DrbdCopies copies = new DrbdCopies(draft, state);
-		return copies.whyNeeded(name)
-				.or(() -> copies.faults().stream().findFirst()
-						.map(fault -> fault + " Wait until it is in sync." + NodesAreOnline.SEE_STATUS))
-				.or(() -> state.node(name).flatMap(this::settingAtFault));
+		Optional<String> needed = copies.whyNeeded(name);
+		if (needed.isPresent()) {
+			return needed;
+		}
+		if (!copies.faults().isEmpty()) {
+			return Optional.of(copies.faults().getFirst() + " Wait until it is in sync." + NodesAreOnline.SEE_STATUS);
+		}
+		return state.node(name).flatMap(this::settingAtFault);
 	}
-
 	private Optional<String> settingAtFault(SurveyedNode victim) {
 		String settings = victim.answer(HEADING).ifKnown().orElse("");
 		if (settings.startsWith("version: 8.")) {

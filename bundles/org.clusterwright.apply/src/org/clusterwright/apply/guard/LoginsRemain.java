@@ -29,12 +29,22 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 
 	/** No login uses a floating address or comes from a guest, either of which would move from under it. */
 	public static Precondition whileServicesMove() {
-		return Guards.of("our logins do not depend on a service", RefusalCode.UNREACHABLE, state -> unknownPath(state)
-				.or(() -> state.nodes().stream().flatMap(node -> floating(node, state).stream()).findFirst())
-				.or(() -> state.nodes().stream().filter(node -> !values(node, "guest").isEmpty()).findFirst()
-						.map(node -> "Our login to " + node.name() + " comes from one of its guests." + ELSEWHERE)));
+		return Guards.of("our logins do not depend on a service", RefusalCode.UNREACHABLE, state -> {
+			if (unknownPath(state).isPresent()) {
+				return unknownPath(state);
+			}
+			for (SurveyedNode node : state.nodes()) {
+				Optional<String> floating = floating(node, state);
+				if (floating.isPresent()) {
+					return floating;
+				}
+				if (!values(node, "guest").isEmpty()) {
+					return Optional.of("Our login to " + node.name() + " comes from one of its guests." + ELSEWHERE);
+				}
+			}
+			return Optional.empty();
+		});
 	}
-
 	@Override
 	public RefusalCode code() {
 		return RefusalCode.UNREACHABLE;
@@ -66,12 +76,14 @@ public record LoginsRemain(String name, boolean isOfKernel) implements Precondit
 	}
 
 	private static Optional<String> unknownPath(ClusterState state) {
-		return state.nodes().stream().filter(node -> values(node, "client").isEmpty()
-				|| values(node, "address").isEmpty()).findFirst()
-				.map(node -> "It is not known how our login reaches " + node.name()
-						+ node.answer(HEADING).whyUnknown().map(": "::concat).orElse("") + "." + ELSEWHERE);
+		for (SurveyedNode node : state.nodes()) {
+			if (values(node, "client").isEmpty() || values(node, "address").isEmpty()) {
+				String reason = node.answer(HEADING).whyUnknown().map(": "::concat).orElse("");
+				return Optional.of("It is not known how our login reaches " + node.name() + reason + "." + ELSEWHERE);
+			}
+		}
+		return Optional.empty();
 	}
-
 	private Optional<String> dependence(SurveyedNode survivor, SurveyedNode victim, ClusterState state) {
 		// All nodes have some addresses in common, such as those of loopback and of libvirt's default network.
 		List<String> lost = values(victim, "address").stream()

@@ -49,17 +49,28 @@ public record NoBlankCopy(String node) implements Precondition {
 	public Optional<String> violation(ClusterState state) {
 		List<Backing> blank = state.node(node).stream().flatMap(NoBlankCopy::disks)
 				.filter(disk -> disk.mayBeBlank() && !disk.metadata.equals("new")).toList();
-		// Raw data looks blank too, but then on every node.
-		return blank.stream().filter(disk -> state.nodes().stream().flatMap(NoBlankCopy::disks)
-				.anyMatch(other -> other.isSameVolume(disk) && !other.content.equals(NodeStorage.NONE))).findFirst()
-				.map(disk -> disk.fault(node) + ", but DRBD would take it for the copy of "
-						+ disk.resource + " that its metadata describes. While another node runs " + disk.resource
-						+ ", fill it with " + command("apply") + ", or as in the runbook's \"Replace a disk\".")
-				.or(() -> state.nodes().stream().filter(other -> other.name().equals(node) || !blank.isEmpty())
-						.flatMap(other -> other.answer(NodeStorage.BACKING).whyUnknown().stream()).findFirst()
-						.map(reason -> "DRBD's disks are not known: " + reason + "."));
+		for (Backing disk : blank) {
+			if (hasDataAnywhere(disk, state)) {
+				return Optional.of(disk.fault(node) + ", but DRBD would take it for the copy of " + disk.resource
+						+ " that its metadata describes. While another node runs " + disk.resource + ", fill it with "
+						+ command("apply") + ", or as in the runbook's \"Replace a disk\".");
+			}
+		}
+		for (SurveyedNode other : state.nodes()) {
+			Optional<String> reason = other.answer(NodeStorage.BACKING).whyUnknown();
+			boolean matters = other.name().equals(node) || !blank.isEmpty();
+			if (matters && reason.isPresent()) {
+				return Optional.of("DRBD's disks are not known: " + reason.get() + ".");
+			}
+		}
+		return Optional.empty();
 	}
 
+	/** Raw data looks blank too, but then on every node. */
+	private static boolean hasDataAnywhere(Backing disk, ClusterState state) {
+		return state.nodes().stream().flatMap(NoBlankCopy::disks)
+				.anyMatch(other -> other.isSameVolume(disk) && !other.content.equals(NodeStorage.NONE));
+	}
 	/** Those that have metadata. */
 	private static Stream<Backing> disks(SurveyedNode state) {
 		return state.answer(NodeStorage.BACKING).ifKnown().orElse("").lines().map(line -> line.split(" "))

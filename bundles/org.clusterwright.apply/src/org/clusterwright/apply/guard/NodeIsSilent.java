@@ -85,30 +85,36 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 	@Override
 	public Optional<String> violation(ClusterState state) {
 		Hearing hearing = listen(state);
-		return hearing.violation().or(() -> Optional.of(blindness()).filter(_ -> hearing.isBlind() && !isVouched));
+		if (hearing.violation().isEmpty() && hearing.isBlind() && !isVouched) {
+			return Optional.of(blindness());
+		}
+		return hearing.violation();
 	}
-
 	public String blindness() {
 		return "No node that answers has a link toward " + name + ", so its silence says nothing.";
 	}
 
 	public Hearing listen(ClusterState state) {
 		List<String> askers = state.nodes().stream().map(SurveyedNode::name).toList();
+		Map<String, String> heard;
 		try {
-			Map<String, String> heard = Shells.inParallel(Stream.concat(Stream.of(name), askers.stream()).toList(),
+			heard = Shells.inParallel(Stream.concat(Stream.of(name), askers.stream()).toList(),
 					asker -> asker.equals(name) ? overSsh() : from(asker));
-			return new Hearing(heard.entrySet().stream().filter(path -> !Set.of(END, NO_LINK).contains(path.getValue()))
-					.findFirst().map(path -> name + " is not off: it answers " + path.getValue()
-							+ (path.getKey().equals(name) ? "" : " (asked by " + path.getKey() + ")")
-							+ ". If the others took over now, both sides could write to the same data. Repair the "
-							+ "connection to it, or cut its power first."),
-					askers.stream().map(heard::get).allMatch(NO_LINK::equals));
 		} catch (IOException e) {
 			return new Hearing(Optional.of("It is not known whether " + name + " answers: " + e.getMessage() + "."),
 					false);
 		}
+		boolean isBlind = askers.stream().map(heard::get).allMatch(NO_LINK::equals);
+		for (Map.Entry<String, String> path : heard.entrySet()) {
+			if (!path.getValue().equals(END) && !path.getValue().equals(NO_LINK)) {
+				String asker = path.getKey().equals(name) ? "" : " (asked by " + path.getKey() + ")";
+				return new Hearing(Optional.of(name + " is not off: it answers " + path.getValue() + asker
+						+ ". If the others took over now, both sides could write to the same data. Repair the "
+						+ "connection to it, or cut its power first."), isBlind);
+			}
+		}
+		return new Hearing(Optional.empty(), isBlind);
 	}
-
 	private String overSsh() throws IOException {
 		if (login.isEmpty()) {
 			return END;

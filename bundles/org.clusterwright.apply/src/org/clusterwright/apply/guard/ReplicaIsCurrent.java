@@ -47,12 +47,13 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 		if (state.quorateMonitor().isEmpty()) {
 			return Optional.of(NodesAreOnline.NO_ANSWER);
 		}
-		return Optional.of(state.replica(id, uname)).filter(DatabaseReplica::isStale)
-				.map(replica -> "Pacemaker would promote " + id + " on " + uname + " and lose writes, because "
-						+ replica.reason() + ". Repair that replica, or put its node in standby first.")
-				.or(() -> unchecked(state));
+		DatabaseReplica replica = state.replica(id, uname);
+		if (replica.isStale()) {
+			return Optional.of("Pacemaker would promote " + id + " on " + uname + " and lose writes, because "
+					+ replica.reason() + ". Repair that replica, or put its node in standby first.");
+		}
+		return unchecked(state);
 	}
-
 	/** Why it must not be promoted, although it is not known to be stale. Needs a node with quorum. */
 	public Optional<String> unchecked(ClusterState state) {
 		DatabaseReplica replica = state.replica(id, uname);

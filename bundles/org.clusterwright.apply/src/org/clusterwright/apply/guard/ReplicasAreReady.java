@@ -29,29 +29,39 @@ public record ReplicasAreReady(String uname) implements Precondition {
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		return state.quorateMonitor().map(monitor -> monitor.report().failCounts().stream()
-				.filter(count -> count.node().equals(uname) && count.isAtThreshold()).map(CrmMon.FailCount::resource)
-				.filter(id -> !monitor.promoted(id).isEmpty()).findFirst()
-				.map(id -> id + " has failed on " + uname + ", so it has no replica there. "
-						+ "To find out why, see " + command("logs", "--events")
-						+ ". Remove the cause, and use " + operate("cleanup", id) + "."))
-						.orElse(Optional.of(NodesAreOnline.NO_ANSWER));
+		if (state.quorateMonitor().isEmpty()) {
+			return Optional.of(NodesAreOnline.NO_ANSWER);
+		}
+		ClusterMonitor monitor = state.quorateMonitor().get();
+		for (CrmMon.FailCount count : monitor.report().failCounts()) {
+			String id = count.resource();
+			if (count.node().equals(uname) && count.isAtThreshold() && !monitor.promoted(id).isEmpty()) {
+				return Optional.of(id + " has failed on " + uname + ", so it has no replica there. To find out why, "
+						+ "see " + command("logs", "--events") + ". Remove the cause, and use " + operate("cleanup", id)
+						+ ".");
+			}
+		}
+		return Optional.empty();
 	}
-
 	@Override
 	public Optional<String> awaited(ClusterState state) {
+		for (String id : replicas(state).toList()) {
+			DatabaseReplica replica = state.replica(id, uname);
+			if (replica.isStale()) {
+				return Optional.of("The replica of " + id + " on " + uname + " is stale: " + replica.reason() + ".");
+			}
+		}
 		ClusterMonitor monitor = state.quorateMonitor().orElseThrow();
 		CibElement cib = state.cib().orElseThrow();
 		// DRBD is asked itself.
 		Set<String> drbd = DrbdCopies.agents(cib).keySet();
-		return replicas(state).filter(id -> state.replica(id, uname).isStale()).findFirst()
-				.map(id -> "The replica of " + id + " on " + uname + " is stale: "
-						+ state.replica(id, uname).reason() + ".")
-				.or(() -> monitor.activeOn(List.of(uname)).stream()
-						.filter(id -> !drbd.contains(id) && lags(id, monitor, cib))
-						.findFirst().map(id -> "The replica of " + id + " on " + uname + " cannot be promoted yet."));
+		for (String id : monitor.activeOn(List.of(uname))) {
+			if (!drbd.contains(id) && lags(id, monitor, cib)) {
+				return Optional.of("The replica of " + id + " on " + uname + " cannot be promoted yet.");
+			}
+		}
+		return Optional.empty();
 	}
-
 	@Override
 	public List<String> doubts(ClusterState state) {
 		return replicas(state).flatMap(id -> state.replica(id, uname).doubt(id, uname).stream()).toList();

@@ -29,16 +29,25 @@ public record SbdTrustsQuorum(List<String> names, long syncSeconds) implements P
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		return names.stream().filter(name -> state.node(name).filter(this::outlives).isEmpty()).findFirst()
-				.map(name -> "With this quorum device, sbd on " + name + " may reset its node: it is not seen to have "
-						+ "disks, or to run with a timeout of at least " + syncSeconds + " s. Raise 'timeout' in 'sbd' "
-						+ "first, or lower the device's 'sync-timeout'.");
+		for (String name : names) {
+			Optional<SurveyedNode> node = state.node(name);
+			if (node.isEmpty() || !outlives(node.get())) {
+				return Optional.of("With this quorum device, sbd on " + name + " may reset its node: it is not seen to "
+						+ "have disks, or to run with a timeout of at least " + syncSeconds + " s. Raise 'timeout' in "
+						+ "'sbd' first, or lower the device's 'sync-timeout'.");
+			}
+		}
+		return Optional.empty();
 	}
-
 	private boolean outlives(SurveyedNode node) {
+		if (node.answer("sbd").isUnknown()) {
+			return false;
+		}
+		Optional<SbdState> sbd = node.sbd();
+		if (sbd.isEmpty() || !sbd.get().isRunning() || sbd.get().livesOnDisks()) {
+			return true;
+		}
 		// sbd reads its file only when it starts.
 		boolean isBehindFile = SbdSettings.FILES.stream().anyMatch(node::isPending);
-		return !node.answer("sbd").isUnknown() && node.sbd().filter(SbdState::isRunning)
-				.filter(sbd -> !sbd.livesOnDisks() && (isBehindFile || sbd.shortestTimeout() < syncSeconds)).isEmpty();
-	}
-}
+		return !isBehindFile && sbd.get().shortestTimeout() >= syncSeconds;
+	}}

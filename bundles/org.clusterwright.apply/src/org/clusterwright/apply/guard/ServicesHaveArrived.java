@@ -36,20 +36,28 @@ record ServicesHaveArrived(ClusterMonitor before, Set<String> excused) implement
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		Optional<List<String>> missing = state.quorateMonitor().map(this::missing);
-		if (missing.isEmpty()) {
+		if (state.quorateMonitor().isEmpty()) {
 			return Optional.of(NodesAreOnline.NO_ANSWER + NodesAreOnline.SEE_STATUS);
 		}
-		return missing.filter(ids -> !ids.isEmpty())
-				.map(ids -> "No other node has taken over " + WordList.of(ids) + "." + NodesAreOnline.SEE_STATUS);
+		List<String> missing = missing(state.quorateMonitor().get());
+		if (missing.isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of("No other node has taken over " + WordList.of(missing) + "." + NodesAreOnline.SEE_STATUS);
 	}
-
 	@Override
 	public boolean isHopeless(ClusterState state) {
-		return state.quorateMonitor().filter(now -> !before.online().stream().filter(this::isMember)
-				.allMatch(now.online()::contains) || hasFailed(now)).isPresent();
+		if (state.quorateMonitor().isEmpty()) {
+			return false;
+		}
+		ClusterMonitor now = state.quorateMonitor().get();
+		for (String uname : before.online()) {
+			if (isMember(uname) && !now.online().contains(uname)) {
+				return true;
+			}
+		}
+		return hasFailed(now);
 	}
-
 	/** A guest node is away while it moves. */
 	private boolean isMember(String uname) {
 		return before.report().node(uname).filter(CrmMon.Node::isRemote).isEmpty();

@@ -53,19 +53,27 @@ public record ServicesRemain(Shells shells, String uname, Set<String> excused, b
 	@Override
 	public Optional<String> fault(ClusterState state, ClusterMonitor monitor) throws IOException {
 		Simulation.Outcome outcome = emptied(state, state.cib().orElseThrow());
+		for (ResourceChange change : outcome.changes()) {
+			if (change.kind() == ResourceChange.Kind.FENCE) {
+				return Optional.of("Nothing moves until " + change.resource() + " has been fenced."
+						+ NodesAreOnline.SEE_STATUS);
+			}
+		}
 		List<String> stranded = monitor.lostBy(outcome.monitor()).keySet().stream()
 				.filter(id -> !excused.contains(id)).toList();
-		return outcome.changes().stream().filter(change -> change.kind() == ResourceChange.Kind.FENCE).findFirst()
-				.map(change -> "Nothing moves until " + change.resource() + " has been fenced."
-						+ NodesAreOnline.SEE_STATUS)
-				.or(() -> stranded.isEmpty() ? Optional.empty()
-						: Optional.of("No other node could take over " + WordList.of(stranded) + "."
-								+ new WhyNot(outcome.after(), uname).sentences(stranded.getFirst())))
-				// Scores change as nodes come back, so another copy than the planned one may be promoted by now.
-				.or(() -> ReplicaIsCurrent.between(monitor, outcome.monitor(), mayBeUnchecked).stream()
-						.flatMap(successor -> successor.violation(state).stream()).findFirst());
+		if (!stranded.isEmpty()) {
+			return Optional.of("No other node could take over " + WordList.of(stranded) + "."
+					+ new WhyNot(outcome.after(), uname).sentences(stranded.getFirst()));
+		}
+		// Scores change as nodes come back, so another copy than the planned one may be promoted by now.
+		for (ReplicaIsCurrent successor : ReplicaIsCurrent.between(monitor, outcome.monitor(), mayBeUnchecked)) {
+			Optional<String> violation = successor.violation(state);
+			if (violation.isPresent()) {
+				return violation;
+			}
+		}
+		return Optional.empty();
 	}
-
 	private Simulation.Outcome emptied(ClusterState state, CibElement cib) throws IOException {
 		return new Simulation(shells, state.speaker().orElseThrow().name(), UnaryOperator.identity())
 				.of(CibEdits.withStandby(cib, uname, true));

@@ -3,6 +3,7 @@ package org.clusterwright.apply.guard;
 import static org.clusterwright.model.text.AdvisedCommand.command;
 import static org.clusterwright.model.text.AdvisedCommand.operate;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -28,18 +29,40 @@ public record VersionCanJoin(Draft draft, String name) implements Precondition {
 
 	@Override
 	public Optional<String> violation(ClusterState state) {
-		String finishUpgrade = "Finish the upgrade with " + command("apply", "--upgrade") + ".";
-		if (state.node(name).filter(node -> node.hasMark(Marks.UPGRADE)).isPresent()) {
-			return Optional.of(name + " is halfway between Debian 12 and 13. " + finishUpgrade);
+		Optional<SurveyedNode> node = state.node(name);
+		if (node.isPresent() && node.get().hasMark(Marks.UPGRADE)) {
+			return Optional.of(name + " is halfway between Debian 12 and 13. " + finishUpgrade());
 		}
-		List<FeatureSet> members = state.nodes().stream()
-				.filter(node -> !node.name().equals(name) && node.runs("pacemakerd"))
-				.flatMap(node -> node.monitor().flatMap(monitor -> monitor.report().node(draft.uname(node)))
-						.flatMap(CrmMon.Node::featureSet).or(node::featureSet).stream()).toList();
-		return state.node(name).flatMap(SurveyedNode::featureSet).flatMap(own -> own.refusedBy(members)
-				.map(theirs -> "Pacemaker on " + name + " has the feature set " + own + ", and cannot join nodes with "
-						+ theirs + ". " + (own.major() > theirs.major() ? "Stop the whole cluster to update the others."
-								: state.notUpgraded().contains(name) ? finishUpgrade
-								: "Finish the update with " + operate("update", name) + ".")));
+		Optional<FeatureSet> own = node.flatMap(SurveyedNode::featureSet);
+		Optional<FeatureSet> theirs = own.flatMap(set -> set.refusedBy(ofMembers(state)));
+		if (theirs.isEmpty()) {
+			return Optional.empty();
+		}
+		return Optional.of("Pacemaker on " + name + " has the feature set " + own.get() + ", and cannot join nodes "
+				+ "with " + theirs.get() + ". " + advice(own.get(), theirs.get(), state));
 	}
-}
+
+	private List<FeatureSet> ofMembers(ClusterState state) {
+		List<FeatureSet> sets = new ArrayList<>();
+		for (SurveyedNode node : state.nodes()) {
+			if (!node.name().equals(name) && node.runs("pacemakerd")) {
+				Optional<FeatureSet> running = node.monitor()
+						.flatMap(monitor -> monitor.report().node(draft.uname(node))).flatMap(CrmMon.Node::featureSet);
+				running.or(node::featureSet).ifPresent(sets::add);
+			}
+		}
+		return sets;
+	}
+
+	private String advice(FeatureSet own, FeatureSet theirs, ClusterState state) {
+		if (own.major() > theirs.major()) {
+			return "Stop the whole cluster to update the others.";
+		} else if (state.notUpgraded().contains(name)) {
+			return finishUpgrade();
+		}
+		return "Finish the update with " + operate("update", name) + ".";
+	}
+
+	private static String finishUpgrade() {
+		return "Finish the upgrade with " + command("apply", "--upgrade") + ".";
+	}}
