@@ -61,6 +61,7 @@ public final class EditableDesign {
 	private boolean keepsLines;
 	/** Whether the files are as their formats write them, without anchored raw text. */
 	private final boolean isUnplaced;
+	private final TriedDesigns tried;
 
 	public EditableDesign(ClusterLanguage language, String text) {
 		this(language, text, Finding::isMistake);
@@ -72,11 +73,12 @@ public final class EditableDesign {
 	}
 
 	private EditableDesign(ClusterLanguage language, String text, Predicate<Finding> isObstacle) {
-		this(language, text, language.validate(text), isObstacle, false);
+		this(language, text, language.validate(text), isObstacle, false, new TriedDesigns(language));
 	}
 
 	private EditableDesign(ClusterLanguage language, String text, ParsedDesign parsed, Predicate<Finding> isObstacle,
-			boolean isUnplaced) {
+			boolean isUnplaced, TriedDesigns tried) {
+		this.tried = tried;
 		this.isUnplaced = isUnplaced;
 		this.isObstacle = isObstacle;
 		this.language = Objects.requireNonNull(language);
@@ -153,7 +155,7 @@ public final class EditableDesign {
 				obstacles.accept(finding);
 			}
 			return counts;
-		}, true);
+		}, true, tried);
 		unplaced.isExact = isExact;
 		return unplaced.canceledBy(isCanceled);
 	}
@@ -171,7 +173,12 @@ public final class EditableDesign {
 	}
 
 	EditableDesign with(String other) {
-		return new EditableDesign(language, other, language.validate(other), isObstacle, isUnplaced).canceledBy(isCanceled);
+		return new EditableDesign(language, other, validate(other), isObstacle, isUnplaced, tried).canceledBy(isCanceled);
+	}
+
+	/** Of another text. Nobody may change its model. */
+	ParsedDesign validate(String other) {
+		return tried.validate(other);
 	}
 
 	List<NodeTree> trees() {
@@ -229,7 +236,7 @@ public final class EditableDesign {
 		EditableFormat format = editors.computeIfAbsent(node + path, k -> FileEditors.of(NativeFormats.of(cluster.stack()), cluster, tree.get().name(), path));
 		List<NativeChange> changes = format.changes(cluster, tree.get().node(), file, edited);
 		String before = file.content().text();
-		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, format, text, tree.get().name(), path, before, edited, changes, isObstacle, meansTheEdit));
+		Search search = new Search(tree.get().name(), path, edited, changes, new ReverseSearch(language, this::validate, format, text, tree.get().name(), path, before, edited, changes, isObstacle, meansTheEdit));
 		NativeEdit result = search.result();
 		return result instanceof Refused refused && refused.offers().stream().noneMatch(o -> o.kind() == OfferKind.RAW) ? withCommentsAtTheEnd(refused, format, tree.get(), file, edited) : result;
 	}
@@ -245,7 +252,7 @@ public final class EditableDesign {
 			return refused;
 		}
 		List<NativeChange> changes = format.changes(effective.orElseThrow(), tree.node(), file, moved);
-		ReverseSearch attempts = new ReverseSearch(language, format, text, tree.name(), file.path(), file.content().text(), moved, changes, isObstacle, generated -> false);
+		ReverseSearch attempts = new ReverseSearch(language, this::validate, format, text, tree.name(), file.path(), file.content().text(), moved, changes, isObstacle, generated -> false);
 		Optional<Proposal> kept = attempts.run(ChangeSelection.RAW) instanceof Attempt.Made made ? new Search(tree.name(), file.path(), moved, changes, attempts).proposal(made, moved) : Optional.empty();
 		List<Offer> offers = new ArrayList<>(refused.offers());
 		kept.ifPresent(p -> offers.add(new Offer(OfferKind.RAW, p, moved)));
@@ -257,6 +264,10 @@ public final class EditableDesign {
 	}
 
 	private Optional<Plan> plan(EffectiveCluster cluster, ParsedDesign design) {
+		return isUnplaced ? planAnew(cluster, design) : tried.plan(design, () -> planAnew(cluster, design));
+	}
+
+	private Optional<Plan> planAnew(EffectiveCluster cluster, ParsedDesign design) {
 		return new Planner().plan(cluster, design.findings().stream().filter(isObstacle).toList()) instanceof Plan p
 				? Optional.of(isUnplaced ? unplaced(p) : p) : Optional.empty();
 	}

@@ -37,6 +37,7 @@ final class MeantEdit {
 	private final Optional<Map<String, String>> meaning;
 	private final Set<String> touched;
 	private final Map<String, ParsedDesign> parses = new HashMap<>();
+	private final Map<String, Optional<Map<String, String>>> meanings = new HashMap<>();
 
 	/** The design has no errors, and generates the file. */
 	MeantEdit(ClusterLanguage language, EditableDesign design, String node, NativeFile file, String typed) {
@@ -46,8 +47,8 @@ final class MeantEdit {
 		this.file = file;
 		this.typed = typed;
 		tidy = TidyText.of(file, typed);
-		meaning = FileMeaning.of(file, tidy.text());
-		touched = meaning.flatMap(now -> FileMeaning.of(file, file.content().text())
+		meaning = meaningOf(tidy.text());
+		touched = meaning.flatMap(now -> meaningOf(file.content().text())
 				.map(before -> TreeMeaning.differences(before, now))).orElse(Set.of());
 	}
 
@@ -75,7 +76,7 @@ final class MeantEdit {
 	 */
 	private Optional<NativeEdit> merged() {
 		if (TreeSearch.takes(file.path())
-				|| !Collections.disjoint(touched, FileMeaning.of(file, file.content().text()).orElseThrow().keySet())) {
+				|| !Collections.disjoint(touched, meaningOf(file.content().text()).orElseThrow().keySet())) {
 			return Optional.empty();
 		}
 		return MergedEdit.of(language, design, file, tidy.text())
@@ -98,7 +99,7 @@ final class MeantEdit {
 		return DistantOwners.of(design.cluster(), file, tidy.text()).flatMap(edit -> {
 			design.checkCanceled();
 			return edit.appliedTo(language, design.parsed().text()).flatMap(text -> design.offer(OfferKind.RESPELLED,
-					new Attempt.Made(language.validate(text), List.of(), List.of(edit.description())), node,
+					new Attempt.Made(design.validate(text), List.of(), List.of(edit.description())), node,
 					file.path())).stream();
 		}).filter(offer -> suffices.test(offer.text())).findFirst().map(offer -> of(List.of(offer)));
 	}
@@ -126,8 +127,7 @@ final class MeantEdit {
 	}
 
 	private NativeEdit byOwners(EditableDesign start, NativeFile own) {
-		TreeSearch search = new TreeSearch(language, start.parsed(), start.position(node), file.path(),
-				design::checkCanceled);
+		TreeSearch search = new TreeSearch(language, start, start.position(node), file.path());
 		Optional<Attempt.Made> made = search.run(typed);
 		Optional<Offer> offer = made.flatMap(one -> design.offer(OfferKind.RESPELLED, one, node, file.path()));
 		if (offer.isPresent() && members(offer.get().text()) > members(own.content().text())
@@ -192,17 +192,21 @@ final class MeantEdit {
 	}
 
 	private Optional<Offer> extended(Offer offer, String text, String change) {
-		return design.offer(offer.kind(), new Attempt.Made(language.validate(text), List.of(),
+		return design.offer(offer.kind(), new Attempt.Made(design.validate(text), List.of(),
 				Stream.concat(offer.proposal().changes().stream(), Stream.of(change)).toList()), node, file.path());
 	}
 
+	private Optional<Map<String, String>> meaningOf(String text) {
+		return meanings.computeIfAbsent(text, _ -> FileMeaning.of(file, text));
+	}
+
 	private boolean isMeant(String generated) {
-		return FileMeaning.of(file, generated).equals(meaning);
+		return meaningOf(generated).equals(meaning);
 	}
 
 	/** Whether all that the user touched is as typed. Other lines may have followed. */
 	private boolean hasTheEdit(String generated) {
-		return FileMeaning.of(file, generated).filter(
+		return meaningOf(generated).filter(
 				facts -> Collections.disjoint(touched, TreeMeaning.differences(facts, meaning.get()))).isPresent();
 	}
 

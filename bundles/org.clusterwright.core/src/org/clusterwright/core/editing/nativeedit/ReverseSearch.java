@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -37,7 +38,7 @@ import org.clusterwright.model.stack.Stacks;
 final class ReverseSearch {
 	private static final int ROUNDS = 4;
 
-	private final ClusterLanguage language;
+	private final Function<String, ParsedDesign> validator;
 	private final ClusterEditor editor;
 	private final EditableFormat format;
 	private final String text;
@@ -48,18 +49,17 @@ final class ReverseSearch {
 	private final List<NativeChange> changes;
 	private final Predicate<Finding> isObstacle;
 	private final Predicate<String> meansTheEdit;
-	/** Several choices often come to the same design. */
-	private final Map<String, ParsedDesign> checked = new HashMap<>();
+	private final Map<String, List<NativeChange>> leftByText = new HashMap<>();
 
 	/**
 	 * @param before the file's text as it was edited from
 	 * @param changes what differs in the text, on a model that nobody changes
 	 */
-	ReverseSearch(ClusterLanguage language, EditableFormat format, String text, String node, NativePath path, String before, String edited, List<NativeChange> changes,
+	ReverseSearch(ClusterLanguage language, Function<String, ParsedDesign> validator, EditableFormat format, String text, String node, NativePath path, String before, String edited, List<NativeChange> changes,
 			Predicate<Finding> isObstacle, Predicate<String> meansTheEdit) {
 		this.meansTheEdit = meansTheEdit;
 		this.isObstacle = isObstacle;
-		this.language = language;
+		this.validator = validator;
 		this.editor = new ClusterEditor(language);
 		this.format = format;
 		this.text = text;
@@ -110,6 +110,11 @@ final class ReverseSearch {
 			Optional<NativeFile> made = Optional.empty();
 			ParsedDesign parsed = null;
 			for (int i = 0; i < ROUNDS && seen.add(design); i++) {
+				// A round needs a model of its own, which costs more than a look at the one that is there.
+				if (!hasWay(i == 0 ? changes : left(parsed))) {
+					settled = true;
+					break;
+				}
 				Round round = new Round(choice);
 				EditResult result = editor.edit(design, round);
 				if (round.applied.isEmpty()) {
@@ -126,7 +131,7 @@ final class ReverseSearch {
 					}
 				}
 				round.applied.stream().map(DesignChange::description).filter(d -> !said.contains(d)).forEach(said::add);
-				parsed = checked.computeIfAbsent(design, language::validate);
+				parsed = validator.apply(design);
 				error = parsed.findings().stream().filter(isObstacle).findFirst();
 				if (error.isPresent() && !parsed.isWhole()) {
 					break;
@@ -156,11 +161,14 @@ final class ReverseSearch {
 			return made.isEmpty() ? failed("The design cannot express this.") : otherwise(made.get().content().text(), new Attempt.Made(parsed, replacements, said));
 		}
 
+		private boolean hasWay(List<NativeChange> open) {
+			return open.stream().anyMatch(change -> choice.of(change).isPresent());
+		}
+
 		/** Every change was said, but it comes out otherwise. */
 		private Attempt otherwise(String generated, Attempt.Made made) {
 			TextLines.Difference difference = TextLines.difference(generated, edited);
-			EffectiveCluster effective = Stacks.effective(made.design().root().orElseThrow());
-			List<NativeChange> left = changes(effective);
+			List<NativeChange> left = left(made.design());
 			if (left.stream().allMatch(NativeChange::spelling)) {
 				return new Attempt.Respelled(made, generated, difference.place(), "The design formats this differently. " + difference.reason());
 			}
@@ -216,6 +224,11 @@ final class ReverseSearch {
 				});
 			}
 		}
+	}
+
+	/** What still differs in the file of a design. Its ways must not be run. */
+	private List<NativeChange> left(ParsedDesign design) {
+		return leftByText.computeIfAbsent(design.text(), _ -> changes(Stacks.effective(design.root().orElseThrow())));
 	}
 
 	private List<NativeChange> changes(EffectiveCluster cluster) {

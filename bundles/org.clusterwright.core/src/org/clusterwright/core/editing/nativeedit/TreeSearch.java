@@ -40,19 +40,24 @@ final class TreeSearch {
 	private final ClusterLanguage language;
 	private final boolean isCib;
 	private final int node;
-	private final Runnable checkCanceled;
+	private final EditableDesign start;
 	private final List<String> changes = new ArrayList<>();
 	private ParsedDesign design;
+	/** The file of that design. */
+	private ConfigElement own;
 	private ConfigElement wanted;
+	private Map<String, String> wantedFacts;
+	/** The keys of the facts in which the two differ. */
+	private Set<String> open;
 	private boolean hasConsequences;
 	private int trials;
 
 	/** @param node the position of the node whose file it is */
-	TreeSearch(ClusterLanguage language, ParsedDesign design, int node, NativePath path, Runnable checkCanceled) {
+	TreeSearch(ClusterLanguage language, EditableDesign start, int node, NativePath path) {
 		this.language = language;
-		this.design = design;
+		this.start = start;
+		design = start.parsed();
 		this.node = node;
-		this.checkCanceled = checkCanceled;
 		isCib = path.equals(Cib.PATH);
 	}
 
@@ -67,24 +72,25 @@ final class TreeSearch {
 			return Optional.empty();
 		}
 		wanted = parsed.root();
+		own = tree(design);
 		if (isCib) {
-			UnsaidValues.fill(CibStyle.of(design.root().orElseThrow()), tree(design), wanted);
+			UnsaidValues.fill(CibStyle.of(design.root().orElseThrow()), own, wanted);
 		}
+		wantedFacts = TreeMeaning.facts(wanted);
+		open = mismatches(own, wantedFacts);
 		boolean isCloser = true;
-		while (isCloser) {
-			ConfigElement own = tree(design);
-			Set<String> open = mismatches(own, wanted);
+		while (isCloser && !open.isEmpty()) {
 			isCloser = (isCib ? CibOwners.of(cluster(design), own, wanted)
 					: CorosyncOwners.of(cluster(design), own, wanted)).stream()
-					.sorted(Comparator.comparing(edit -> !edit.hasConsequences())).anyMatch(edit -> take(edit, open));
+					.sorted(Comparator.comparing(edit -> !edit.hasConsequences())).anyMatch(this::take);
 		}
-		if (!mismatches(tree(design), wanted).isEmpty()) {
-			new OwnerEdit("", false, this::writeTheRest).appliedTo(language, design.text())
-					.ifPresent(text -> design = language.parse(text));
+		if (open.isEmpty()) {
+			return Optional.of(new Attempt.Made(start.validate(design.text()), List.of(), changes));
 		}
-		return design.isWhole() && mismatches(tree(design), wanted).isEmpty()
-				? Optional.of(new Attempt.Made(language.validate(design.text()), List.of(), changes))
-				: Optional.empty();
+		Optional<ParsedDesign> patched = new OwnerEdit("", false, this::writeTheRest).appliedTo(language, design.text())
+				.map(start::validate);
+		return patched.filter(last -> last.isWhole() && mismatches(tree(last), wantedFacts).isEmpty())
+				.map(last -> new Attempt.Made(last, List.of(), changes));
 	}
 
 	/** Whether something was renamed, added or removed whole, which a patch would only pretend. */
@@ -92,20 +98,25 @@ final class TreeSearch {
 		return hasConsequences;
 	}
 
-	private boolean take(OwnerEdit edit, Set<String> open) {
-		checkCanceled.run();
+	private boolean take(OwnerEdit edit) {
+		start.checkCanceled();
 		ParsedDesign next = trials++ >= MOST_TRIALS ? null : edit.appliedTo(language, design.text())
 				.map(language::parse).filter(ParsedDesign::isWhole).orElse(null);
 		if (next == null || cluster(next).nodes().isEmpty()) {
 			return false;
 		}
 		ConfigElement goal = edit.hasConsequences() ? followed(tree(next)) : wanted;
-		Set<String> left = mismatches(tree(next), goal);
+		Map<String, String> goalFacts = goal == wanted ? wantedFacts : TreeMeaning.facts(goal);
+		ConfigElement nextTree = tree(next);
+		Set<String> left = mismatches(nextTree, goalFacts);
 		if (left.size() >= open.size() || !edit.hasConsequences() && !open.containsAll(left)) {
 			return false;
 		}
 		design = next;
+		own = nextTree;
 		wanted = goal;
+		wantedFacts = goalFacts;
+		open = left;
 		changes.add(edit.description());
 		hasConsequences |= edit.hasConsequences();
 		return true;
@@ -134,7 +145,6 @@ final class TreeSearch {
 
 	/** Takes order and IDs from the design, so that none of them ends up in a patch. */
 	private void writeTheRest(Cluster root) {
-		ConfigElement own = tree(design);
 		ConfigElement goal = TreeMeaning.repeat(own, wanted, tree(design));
 		if (isCib) {
 			ConfigDiff.between(ConfigFile.CIB, own, goal).stream().limit(3)
@@ -154,8 +164,8 @@ final class TreeSearch {
 				});
 	}
 
-	private static Set<String> mismatches(ConfigElement one, ConfigElement other) {
-		return TreeMeaning.differences(TreeMeaning.facts(one), TreeMeaning.facts(other));
+	private static Set<String> mismatches(ConfigElement tree, Map<String, String> facts) {
+		return TreeMeaning.differences(TreeMeaning.facts(tree), facts);
 	}
 
 	private ConfigElement tree(ParsedDesign parsed) {
