@@ -59,6 +59,14 @@ final class Arguments {
 		return false;
 	}
 
+	/** Picocli would take {@code --destroy-data=false}, and the flag would then count as given. */
+	static boolean refuseValue(Stack<String> rest, CommandSpec command, ArgSpec flag, Map<String, Object> info) {
+		if ("=".equals(info.get("separator"))) {
+			throw new ParameterException(command.commandLine(), "unexpected value for option " + ((OptionSpec) flag).shortestName());
+		}
+		return false;
+	}
+
 	List<String> operands() {
 		return parsed.matchedPositionals().isEmpty() ? List.of() : parsed.matchedPositionals().getFirst().originalStringValues();
 	}

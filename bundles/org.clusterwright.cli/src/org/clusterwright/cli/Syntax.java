@@ -76,7 +76,8 @@ final class Syntax {
 
 	/** As an array, it may be given twice. */
 	Syntax flag(String name, String description) {
-		spec.addOption(OptionSpec.builder(name).arity("0").type(boolean[].class).description(description).build());
+		spec.addOption(OptionSpec.builder(name).arity("0").type(boolean[].class).description(description)
+				.preprocessor(Arguments::refuseValue).build());
 		return this;
 	}
 

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 
@@ -20,6 +21,28 @@ class OptionsTest {
 			assertEquals(words.subList(1, words.size()), CommandLine.run("help", verb).out().lines()
 					.filter(row -> row.matches("( {2}| {6})-.*")).map(row -> row.strip().split("[ ,]")[0])
 					.map(name -> name + kind(verb, name)).sorted().toList(), verb);
+		}
+	}
+
+	/** A pipeline may write --destroy-data=$WANTED, and must never get a consent from that. */
+	@Test
+	void noFlagTakesAValue() {
+		for (String line : Designs.read("testdata/cli/options.txt").split("\n")) {
+			List<String> words = List.of(line.split(" "));
+			for (String flag : words.stream().skip(1).filter(word -> !word.contains("=")).toList()) {
+				for (String value : List.of("=false", "=true", "=")) {
+					String complaint = CommandLine.run(words.getFirst(), flag + value, UNKNOWN).err();
+					assertTrue(complaint.contains("unexpected value for option " + flag), complaint);
+				}
+			}
+		}
+	}
+
+	@Test
+	void aValueAfterAnEqualsSignMayLookLikeAnOption() {
+		for (String value : List.of("-x", "--json", "@file", "")) {
+			String complaint = CommandLine.run("logs", "--grep=" + value, UNKNOWN).err();
+			assertTrue(complaint.contains("unknown option " + UNKNOWN), complaint);
 		}
 	}
 
