@@ -239,7 +239,7 @@ public final class AllServices implements StepCheck {
 		places.forEach((service, node) -> {
 			if (last.hasMovedSince(first, service)
 					|| !designed.awaitsRestart(service) && !leftPending.contains(service.name())) {
-				check.recall(interruptedBaseline.orElse(baseline), service, node);
+				check.recall(interruptedBaseline.filter(one -> one.has(service)).orElse(baseline), service, node);
 			}
 		});
 		check.forget(designed::isRetired);

@@ -67,6 +67,10 @@ public final class ClientBaseline {
 		}
 	}
 
+	public boolean has(ClientService service) {
+		return of(service).isPresent();
+	}
+
 	/** A change may have given a service another name, or other addresses. */
 	Optional<WatchedService> of(ClientService service) {
 		return services.stream().filter(one -> one.service.name().equals(service.name())).findFirst()
