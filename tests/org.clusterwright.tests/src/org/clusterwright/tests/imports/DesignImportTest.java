@@ -156,9 +156,11 @@ class DesignImportTest {
 				assertTrue(end < 300, e.getMessage());
 			}
 		}
-		Files.write(file, text.replace("nagios", "n\u00e4gios").getBytes(StandardCharsets.ISO_8859_1));
+		Files.write(file, text.replace("nagios", "n #\u00e4gios").getBytes(StandardCharsets.ISO_8859_1));
 		assertTrue(assertThrows(IOException.class, () -> read(file)).getMessage().contains("is not valid UTF-8"));
 		Files.write(file, (text + "<!-- f\u00fcr -->\n").getBytes(StandardCharsets.ISO_8859_1));
+		assertTrue(read(file).text().contains("cluster web version 42"));
+		Files.writeString(file, text.replace("nagios", "n\ufffdgios"));
 		assertTrue(read(file).text().contains("cluster web version 42"));
 		Files.write(file, ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
 		assertTrue(read(file).text().contains("cluster web version 42"));
