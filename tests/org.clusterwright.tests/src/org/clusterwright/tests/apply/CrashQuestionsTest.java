@@ -42,7 +42,7 @@ class CrashQuestionsTest {
 
 	@Test
 	void aLoginIsTracedThroughSudo() throws IOException {
-		String own = "server 10.0.0.1\naddress 10.0.0.1\naddress fe80::1\n";
+		String own = "server 10.0.0.1\nport 22\naddress 10.0.0.1\naddress fe80::1\n";
 		assertEquals("client 10.9.0.7\n" + own + "router 10.0.0.2\n", loginPath("10.9.0.7", "pid:[4026531836]"));
 		assertEquals("client 10.0.0.7\n" + own + "guest yes\n", loginPath("10.0.0.7", ""));
 		assertEquals("client fe80::7\n" + own + "container yes\n", loginPath("fe80::7%br0", "pid:[4026532201]"));

@@ -63,7 +63,9 @@ record ReleasedOutput(String design, String cib, String firewall) {
 		for (int from = 0; from < seeds.size(); from += DESIGNS_IN_A_RUN) {
 			List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
 					"-XX:TieredStopAtLevel=1", "-cp", checkout + "/.build/cli/lib/*",
-					"org.clusterwright.core.cli.StartupTraining"));
+					"org.clusterwright."
+					+ (Files.exists(checkout.resolve("bundles/org.clusterwright.cli")) ? "" : "core.")
+							+ "cli.StartupTraining"));
 			for (long seed : seeds.subList(from, Math.min(seeds.size(), from + DESIGNS_IN_A_RUN))) {
 				command.addAll(generate(folder.resolve(String.valueOf(seed)), designs.get(seed)));
 				command.add("then");
