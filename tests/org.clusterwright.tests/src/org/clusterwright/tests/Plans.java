@@ -35,11 +35,6 @@ public final class Plans {
 	public static NativeFormat format(Function<EffectiveCluster, List<NativeFile>> files) {
 		return new NativeFormat() {
 			@Override
-			public String id() {
-				return "test";
-			}
-
-			@Override
 			public List<NativeFile> generate(EffectiveCluster cluster) {
 				return files.apply(cluster);
 			}

@@ -6,8 +6,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,7 +16,7 @@ import org.clusterwright.remote.local.LocalFiles;
 public record TreeScan(SortedMap<String, Stamp> entries) {
 
 	/** Enough to notice a change without reading the content; of a directory only that it is the same one. */
-	public record Stamp(Kind kind, Set<PosixFilePermission> mode, Object key, long size, FileTime time) {
+	public record Stamp(Kind kind, int mode, Object key, long size, FileTime time) {
 	}
 
 	public enum Kind {
@@ -61,7 +59,7 @@ public record TreeScan(SortedMap<String, Stamp> entries) {
 
 	private static Stamp stamp(FileFacts facts) {
 		Kind kind = facts.isDirectory() ? Kind.DIRECTORY : facts.isFile() ? Kind.FILE : Kind.OTHER;
-		return new Stamp(kind, FileFacts.permissions(facts.mode()), facts.identity(),
+		return new Stamp(kind, facts.mode() & 0777, facts.identity(),
 				facts.isDirectory() ? 0 : facts.size(), facts.isDirectory() ? FileTime.fromMillis(0) : facts.time());
 	}
 

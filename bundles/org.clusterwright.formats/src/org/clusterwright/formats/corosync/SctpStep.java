@@ -27,11 +27,6 @@ public final class SctpStep implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "sctp-step";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		if (!Locking.usesSctp(cluster)) {
 			return List.of();

@@ -55,11 +55,6 @@ public final class DrbdSteps implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "drbd-steps";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Replication replication = cluster.replication();
 		List<NativeFile> files = new ArrayList<>();

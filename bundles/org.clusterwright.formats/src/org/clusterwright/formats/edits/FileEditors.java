@@ -23,11 +23,6 @@ import org.clusterwright.model.findings.Place;
 public final class FileEditors {
 	private record Traced(NativeFormat format) implements EditableFormat {
 		@Override
-		public String id() {
-			return format.id();
-		}
-
-		@Override
 		public List<NativeFile> generate(EffectiveCluster cluster) {
 			return format.generate(cluster);
 		}
@@ -40,11 +35,6 @@ public final class FileEditors {
 
 	/** Files that the design holds as {@code raw PATH at file}. */
 	private record Verbatim() implements EditableFormat {
-		@Override
-		public String id() {
-			return "raw";
-		}
-
 		@Override
 		public List<NativeFile> generate(EffectiveCluster cluster) {
 			return cluster.nodes().stream().flatMap(n -> WholeFiles.of(cluster, Optional.of(n)).stream()).toList();

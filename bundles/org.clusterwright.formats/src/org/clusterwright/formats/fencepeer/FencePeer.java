@@ -28,11 +28,6 @@ public final class FencePeer implements NativeFormat {
 	private static final String SCRIPT = script();
 
 	@Override
-	public String id() {
-		return "fence-peer";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Replication replication = cluster.replication();
 		if (!replication.usesFencePeerScript()) {

@@ -48,11 +48,6 @@ public final class FencePeerWrapper implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "fence-peer-wrapper";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Replication replication = cluster.replication();
 		Optional<Drbd> drbd = replication.design();

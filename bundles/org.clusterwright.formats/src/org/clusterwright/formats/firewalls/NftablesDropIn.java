@@ -21,11 +21,6 @@ public final class NftablesDropIn implements NativeFormat {
 			ExecStop=-/usr/sbin/nft "flush chain inet filter input; delete chain inet filter input"
 			""";
 
-	@Override
-	public String id() {
-		return "nftables-drop-in";
-	}
-
 	/** A ruleset that the design has as raw text may have other chains. */
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {

@@ -45,11 +45,6 @@ public final class FileSystemSteps implements EditableFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "gfs2-steps";
-	}
-
-	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		return new TracedEdits(this, cluster, node, file, edited).changes(new FileSystemEdits(file.content())::ways);
 	}

@@ -60,11 +60,6 @@ public final class ServiceFileSystemStep implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "service-file-systems";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Map<EffectiveNode, List<ServiceFileSystem>> byNode = ServiceFileSystem.all(cluster).stream()
 				.collect(Collectors.groupingBy(f -> f.nodes().get(0), LinkedHashMap::new, Collectors.toList()));

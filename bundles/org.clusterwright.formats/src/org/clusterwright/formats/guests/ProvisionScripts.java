@@ -40,11 +40,6 @@ public final class ProvisionScripts implements NativeFormat {
 	}
 
 	@Override
-	public String id() {
-		return "virt-install";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
 		Set<String> managed = cluster.services().all().stream().filter(EffectiveService::isVm).map(s -> s.name().value()).collect(Collectors.toSet());

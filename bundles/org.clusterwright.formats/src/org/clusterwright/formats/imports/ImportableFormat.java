@@ -8,6 +8,9 @@ import org.clusterwright.model.effective.EffectiveCluster;
 
 /** A format whose files can become a design. No method throws on bad text. */
 public interface ImportableFormat extends NativeFormat {
+	/** A stable short name: {@code cluster.conf}, {@code ifcfg}. */
+	String id();
+
 	/** Whether a file in a folder or archive is worth reading, judging by its path on the node. */
 	boolean wants(String path);
 

@@ -86,11 +86,6 @@ public final class LvmSteps implements EditableFormat {
 
 
 	@Override
-	public String id() {
-		return "lvm-steps";
-	}
-
-	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		return new TracedEdits(this, cluster, node, file, edited).comparing(LvmCommandEdits::normalForm).changes(new LvmCommandEdits(cluster)::ways);
 	}

@@ -41,11 +41,6 @@ public final class ReleaseStep implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "release-storage";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return cluster.nodes().stream().flatMap(n -> step(cluster, n).stream()).toList();
 	}

@@ -55,11 +55,6 @@ public final class MultipathAliases implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "multipath";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

@@ -26,11 +26,6 @@ import org.clusterwright.model.effective.StorageTools;
 public final class PartitionSteps implements EditableFormat {
 
 	@Override
-	public String id() {
-		return "partitions";
-	}
-
-	@Override
 	public List<NativeChange> changes(EffectiveCluster cluster, EffectiveNode node, NativeFile file, String edited) {
 		return new TracedEdits(this, cluster, node, file, edited).changes(new PartitionEdits(file.content(), cluster.partitions().of(node))::ways);
 	}

@@ -31,11 +31,6 @@ public final class DatabaseFiles implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "databases";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
 		Map<String, PostgresAccess> instances = new LinkedHashMap<>();

@@ -44,11 +44,6 @@ public final class KeySteps implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "keys";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return of(cluster);
 	}

@@ -33,11 +33,6 @@ public final class ServiceSteps implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "service-steps";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

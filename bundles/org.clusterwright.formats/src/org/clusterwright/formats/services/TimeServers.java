@@ -30,11 +30,6 @@ public record TimeServers(NativePath path, String rest) implements NativeFormat 
 	}
 
 	@Override
-	public String id() {
-		return "ntp";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		List<Effective<String>> servers = Settings.list(cluster.design(), "ntp");
 		if (servers.isEmpty()) {

@@ -19,11 +19,6 @@ public final class BuildScripts implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "build-steps";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Origin fixed = new Origin.Default(cluster.design(), "the build steps of the stack");
 		return BuildSteps.of(cluster).all().stream().filter(step -> !step.commands().isEmpty())

@@ -18,11 +18,6 @@ public final class CopyDiskStep implements NativeFormat {
 	public static final String NAME = "44-copy-disk.sh";
 
 	@Override
-	public String id() {
-		return "copy-disk";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		if (cluster.nodes().isEmpty() || !hasDevices(cluster)) {
 			return List.of();

@@ -22,11 +22,6 @@ public final class CopyFilesStep implements NativeFormat {
 			+ "die() { say \"$*\" >&2; exit 1; }\n";
 
 	@Override
-	public String id() {
-		return "copy-files";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return CibTree.of(cluster).all().filter(element -> element.value("type").equals(Optional.of("Filesystem"))
 				&& !cluster.nodes().isEmpty()).limit(1).<NativeFile>map(_ -> {

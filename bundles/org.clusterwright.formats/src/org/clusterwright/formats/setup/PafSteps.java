@@ -39,11 +39,6 @@ public final class PafSteps implements NativeFormat {
 	private static final Map<String, String> DEFAULTS = new TreeMap<>(Map.of("bindir", "/usr/bin",
 			"pghost", "/var/run/postgresql", "pgport", "5432", "start_opts", "", "system_user", "postgres"));
 
-	@Override
-	public String id() {
-		return "paf";
-	}
-
 	/** Without an address, the standbys would not know where the primary is. */
 	public static List<PafDatabase> databases(EffectiveCluster cluster) {
 		return !cluster.stack().name().hasSystem() ? List.of()

@@ -21,11 +21,6 @@ public final class PostgresAccessStep implements NativeFormat {
 			""".lines().toList();
 
 	@Override
-	public String id() {
-		return "postgresql-access";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		if (!cluster.stack().name().hasSystem() || cluster.nodes().isEmpty() || cluster.services().all().stream()
 				.allMatch(service -> PostgresAccess.ofServer(cluster, service).isEmpty())) {

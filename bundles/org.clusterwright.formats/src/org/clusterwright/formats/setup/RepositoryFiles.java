@@ -21,11 +21,6 @@ public final class RepositoryFiles implements NativeFormat {
 			"/etc/(apt/sources\\.list\\.d|apt/keyrings|yum\\.repos\\.d|pki/rpm-gpg)/" + PREFIX + "[^/]+");
 
 	@Override
-	public String id() {
-		return "repositories";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return List.copyOf(of(cluster));
 	}

@@ -40,11 +40,6 @@ public final class NfsServerDropIn implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "nfs-server-drop-in";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return CibTree.of(cluster).all().filter(NfsServerDropIn::isNfsServer).limit(1)
 				.map(server -> file(server.origin())).toList();

@@ -32,11 +32,6 @@ public final class UnitSteps implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "unit-steps";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		return cluster.nodes().stream().map(n -> step(cluster, n)).toList();
 	}

@@ -35,11 +35,6 @@ public final class UpdateGuards implements NativeFormat {
 			""";
 
 	@Override
-	public String id() {
-		return "update-guards";
-	}
-
-	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
 		Distribution distribution = Distribution.of(cluster.stack().name());
 		if (!distribution.has(Trait.RESTARTS_AFTER_UPDATES)) {

@@ -77,7 +77,7 @@ class ExamplesTest {
 		try (Stream<Path> right = Files.list(Designs.root().resolve("testdata/findings/right"))) {
 			right.sorted().forEach(f -> designs.add(Designs.effective(Designs.read("testdata/findings/right/" + f.getFileName()))));
 		}
-		Designs.FORMATS.forEach(f -> assertTrue(designs.stream().anyMatch(d -> !f.generate(d).isEmpty()), f.id()));
+		Designs.FORMATS.forEach(f -> assertTrue(designs.stream().anyMatch(d -> !f.generate(d).isEmpty()), f.getClass().getName()));
 	}
 
 	private static String text(String example) {

@@ -25,9 +25,6 @@ class LocalMachineTest {
 			"\"os.name\"", "\"os.arch\"", "\"/dev/tty\"", "\"stty\"", "\"/proc/self\"", "ProcessBuilder(\"sh\"",
 			"Path.of(\"/proc", "Path.of(\"/dev", "Path.of(\"/etc", "Path.of(\"/tmp", "new File(\"/proc",
 			"new File(\"/dev");
-	/** Types in signatures that have been released. */
-	private static final Set<String> RELEASED = Set.of("FlushedDirectory.java: attribute.PosixFilePermission;",
-			"TreeScan.java: attribute.PosixFilePermission;", "OpenDirectory.java: PosixFileAttribute");
 
 	@Test
 	void nothingElseAssumesASystem() throws IOException {
@@ -42,7 +39,7 @@ class LocalMachineTest {
 				}
 			}
 		}
-		assertEquals(new TreeSet<>(RELEASED), found, "use LocalMachine");
+		assertEquals(Set.of(), found, "use LocalMachine");
 	}
 
 	/** Without the two classes that run a practice cluster, which is refused anywhere but on Linux. */

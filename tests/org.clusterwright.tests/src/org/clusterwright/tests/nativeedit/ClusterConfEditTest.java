@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterwright.formats.clusterconf.ClusterConf;
 import org.clusterwright.core.editing.nativeedit.EditableDesign;
 import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.core.editing.nativeedit.NativeEdit.Proposal;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ClusterConfEditTest {
 	private static final NativePath PATH = new NativePath("/etc/cluster/cluster.conf");
 	private static final EditableDesign DESIGN = new EditableDesign(Designs.LANGUAGE, Designs.tutorial());
-	private static final String CONF = Designs.FORMATS.stream().filter(f -> f.id().equals("cluster.conf")).findFirst().orElseThrow().generate(Designs.effective(Designs.tutorial())).get(0).content().text();
+	private static final String CONF = Designs.FORMATS.stream().filter(f -> f instanceof ClusterConf).findFirst().orElseThrow().generate(Designs.effective(Designs.tutorial())).get(0).content().text();
 
 	private static NativeEdit replace(String... pairs) {
 		String edited = CONF;

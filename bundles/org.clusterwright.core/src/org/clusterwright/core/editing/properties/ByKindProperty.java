@@ -1,16 +1,12 @@
 package org.clusterwright.core.editing.properties;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.dsl.validation.Wording;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.eclipse.emf.ecore.EClass;
 import org.eclipse.emf.ecore.EObject;
@@ -64,32 +60,5 @@ public record ByKindProperty(Map<EClass, Property> kinds) implements DelegatingP
 	@Override
 	public Set<Code> codes() {
 		return kinds.values().stream().flatMap(p -> p.codes().stream()).collect(Collectors.toSet());
-	}
-
-	// The following are inherited, but released as members of this class.
-
-	@Override
-	public Optional<String> written(EObject owner) {
-		return DelegatingProperty.super.written(owner);
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return DelegatingProperty.super.effective(cluster, owner);
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return DelegatingProperty.super.regions(owner);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return DelegatingProperty.super.help(owner);
-	}
-
-	@Override
-	public List<String> choices(EObject owner) {
-		return DelegatingProperty.super.choices(owner);
 	}
 }

@@ -23,11 +23,6 @@ import org.clusterwright.model.effective.EffectiveNode;
 public final class ComparedFiles {
 	private record Compared(ImportableFormat format) implements NativeFormat {
 		@Override
-		public String id() {
-			return format.id();
-		}
-
-		@Override
 		public List<NativeFile> generate(EffectiveCluster cluster) {
 			return format.compared(cluster);
 		}
