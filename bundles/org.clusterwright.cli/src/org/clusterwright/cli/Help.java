@@ -1,13 +1,17 @@
 package org.clusterwright.cli;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.clusterwright.model.catalog.StackName;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /** Says what the verbs do. */
 final class Help implements Verb {
-	private static final int WIDTH = 110;
+	/** Picocli lays out the columns. It would also break a line inside a path, so it gets room for any text. */
+	private static final int UNBROKEN = 1_000;
+	private static final Pattern ROW = Pattern.compile("(.*  )(\\S.*)");
 
 	private final List<Verb> verbs;
 
@@ -52,19 +56,28 @@ final class Help implements Verb {
 	private static String usage(Verb verb) {
 		Syntax syntax = verb.syntax();
 		syntax.spec().parser().separator(" ");
-		syntax.spec().usageMessage().width(WIDTH).sortOptions(false);
+		syntax.spec().usageMessage().width(UNBROKEN).sortOptions(false);
 		CommandLine.Help help = new CommandLine(syntax.spec()).setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF)).getHelp();
 		StringBuilder text = new StringBuilder("usage: clusterwright " + verb.name() + " " + syntax.synopsis() + "\n\n" + verb.purpose() + "\n\n");
 		append(syntax.sectionsBefore(), help, text);
-		text.append(help.optionList());
+		appendTable(help.optionList(), text);
 		append(syntax.sectionsAfter(), help, text);
-		return text.toString().replace(System.lineSeparator(), "\n");
+		return text.toString();
 	}
 
 	private static void append(List<Syntax.Section> sections, CommandLine.Help help, StringBuilder text) {
 		for (Syntax.Section section : sections) {
-			CommandLine.Help.join(Ansi.OFF, WIDTH, true, new String[] { section.text() }, text);
-			text.append(help.createTextTable(section.rows()));
+			Paragraph.below("", section.text()).forEach(line -> text.append(line).append('\n'));
+			appendTable(help.createTextTable(section.rows()).toString(), text);
+		}
+	}
+
+	private static void appendTable(String table, StringBuilder text) {
+		for (String row : table.lines().toList()) {
+			Matcher columns = ROW.matcher(row);
+			List<String> lines = row.length() > Paragraph.WIDTH && columns.matches()
+					? Paragraph.below(columns.group(1), columns.group(2)) : List.of(row);
+			lines.forEach(line -> text.append(line).append('\n'));
 		}
 	}
 

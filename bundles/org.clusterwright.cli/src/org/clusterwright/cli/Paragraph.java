@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Text for people, broken at blanks. */
 final class Paragraph {
-	private static final int WIDTH = 100;
+	static final int WIDTH = 100;
 	/** A command in quotes stays on one line, so that it can be pasted. */
 	private static final Pattern WORD = Pattern.compile("\"[a-z][^\"]{0,300}\"\\S*|\\S+");
 
@@ -26,6 +26,13 @@ final class Paragraph {
 	/** The lines of a paragraph that hangs behind its label. */
 	static List<String> after(String label, String text) {
 		return lines(label + " ", " ".repeat(label.length() + 1), text);
+	}
+
+	/** The lines of a paragraph that begins right behind {@code start}, which is empty or ends with a blank. */
+	static List<String> below(String start, String text) {
+		String blank = " ".repeat(start.length());
+		return lines(start, blank, text).stream()
+				.map(line -> new StringBuilder(line).delete(start.length(), start.length() + 1).toString()).toList();
 	}
 
 	/** The lines of a paragraph, all indented alike. */

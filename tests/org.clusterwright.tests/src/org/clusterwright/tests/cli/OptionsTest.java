@@ -24,6 +24,13 @@ class OptionsTest {
 		}
 	}
 
+	@Test
+	void helpBreaksNoPath() {
+		String help = CommandLine.run("help", "generate").out();
+		assertTrue(help.contains("DIR/.clusterwright-edited"), help);
+		assertTrue(help.contains("DIR/NODE/.clusterwright/needs-secrets/PATH"), help);
+	}
+
 	/** A pipeline may write --destroy-data=$WANTED, and must never get a consent from that. */
 	@Test
 	void noFlagTakesAValue() {
