@@ -50,6 +50,9 @@ public final class Main {
 		// What a library prints must not end up in JSON or in the language server's protocol.
 		System.setOut(System.err);
 		Thread.ofPlatform().daemon().name("prepare").start(Main::prepare);
+		if (Boolean.getBoolean("clusterwright.smallHeap")) {
+			SmallHeap.watch();
+		}
 		int exit = run(args, new Streams(console.input(), out, err, System.getenv(), console.showsErrors()), new Once());
 		// System.exit first searches the class path for a logger, which takes a twentieth of a run.
 		if (exit != Verb.OK || isAnotherThreadAwaited()) {

@@ -48,8 +48,9 @@ public final class CibElement {
 	}
 
 	private static CibElement of(XmlTree.Element xml) {
-		CibElement element = new CibElement(xml.name());
-		xml.attributes().forEach(attribute -> element.set(attribute.name(), attribute.value()));
+		// A plan keeps the CIB of each of its states, and they consist of nearly the same words.
+		CibElement element = new CibElement(xml.name().intern());
+		xml.attributes().forEach(attribute -> element.set(attribute.name().intern(), attribute.value().intern()));
 		for (XmlTree node : xml.body()) {
 			if (node instanceof XmlTree.Element child) {
 				element.add(of(child));
