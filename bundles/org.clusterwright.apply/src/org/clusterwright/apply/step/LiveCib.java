@@ -50,6 +50,7 @@ public final class LiveCib {
 	private final CibElement design;
 	private final CibElement live;
 	private final Map<String, String> services = new HashMap<>();
+	private List<Hold> holdsInForce;
 
 	/** Every node of the design must have answered. */
 	public LiveCib(Draft draft) {
@@ -241,7 +242,12 @@ public final class LiveCib {
 
 	/** What a plan must reckon with. An imported design may have holds of its own. */
 	public List<Hold> holdsInForce() {
-		return draft.design().managesAll() ? holds() : merge(withoutOwnHolds(), design).holdsInForce();
+		// A plan asks for each node and each step, and every answer would cost a whole merge.
+		if (holdsInForce == null) {
+			holdsInForce = List.copyOf(draft.design().managesAll() ? holds()
+					: merge(withoutOwnHolds(), design).holdsInForce());
+		}
+		return holdsInForce;
 	}
 
 	public boolean operatorHas(Hold.Kind kind, String subject) {
