@@ -19,8 +19,8 @@ cli_tune() {
   [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn20m -XX:SurvivorRatio=3 -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
   # The young generation would grow with the machine's memory, and a large design fills it with what is dropped at once.
   [ "$1" != generate ] || cli_flags="$cli_flags -Xmn64m"
-  # Planning drops the result of one simulation after another.
-  case $1 in plan|apply|rollback) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
+  # Planning drops one predicted state of the cluster after another.
+  case $1 in plan|apply|rollback|runbook) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
 }
 
 # cli_run VERB ARG...   replaces the shell with the command line.
