@@ -41,8 +41,8 @@ final class Status implements Verb {
 						+ "changes nothing there. It also summarizes what \"drift\" would find. It needs root or "
 						+ "sudo, and reports whatever it may not read as unknown.")
 				.text("With ssh://[user@]host[:port] in place of a design, it finds the other nodes from that one, "
-						+ "and has no design to compare with. If you name several clusters, each gets one line, the "
-						+ "worst first, and drift is not checked.")
+						+ "and has no design to compare with. On a terminal, it first lists what runs where. If you "
+						+ "name several clusters, each gets one line, the worst first, and drift is not checked.")
 				.flag("--watch", "keep running and print the status whenever it changes, until Ctrl+C")
 				.flag("--json", "one JSON object: that answer, nodes, services and judgements, each with its "
 						+ "severity, summary, meaning and what to do")
@@ -67,7 +67,12 @@ final class Status implements Verb {
 			return new StatusOverview(arguments, language.get(), streams, terminal).run();
 		}
 		String operand = arguments.operands().getFirst();
-		try (StatusReading reading = StatusReading.of(operand, arguments, language, streams, terminal);
+		FirstTable table = new FirstTable(streams.out(), terminal);
+		// A script finds the verdict in the first line.
+		if (!Boolean.getBoolean("clusterwright.screen") || arguments.has("--json")) {
+			table.cancel();
+		}
+		try (StatusReading reading = StatusReading.of(operand, arguments, language, streams, terminal, table::ask);
 				DriftCheck drift = new DriftCheck(reading.running.design().language(), reading.running.design().text(),
 						arguments.has("--practice") ? Place.PRACTICE : Place.SITE, reading.running.nodes())) {
 			RunningNodes running = reading.running;
@@ -75,6 +80,7 @@ final class Status implements Verb {
 				drift.start();
 			}
 			ClusterStatus first = reading.first();
+			table.cancel();
 			DriftVerdict verdict = running.hasDesign() ? drift.await() : DriftVerdict.notChecked("there is no design");
 			int exit = exit(first, verdict, streams);
 			StatusPrinter printer = new StatusPrinter(streams.out(), new PastedCommands(operand, arguments));
@@ -92,6 +98,8 @@ final class Status implements Verb {
 			return exit;
 		} catch (InterruptedException e) {
 			throw new IOException("cancelled", e);
+		} finally {
+			table.cancel();
 		}
 	}
 

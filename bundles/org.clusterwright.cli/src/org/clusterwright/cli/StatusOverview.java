@@ -98,7 +98,8 @@ final class StatusOverview {
 	}
 
 	private Line ask(String operand) {
-		try (StatusReading reading = StatusReading.of(operand, arguments, () -> language, streams, terminal)) {
+		try (StatusReading reading = StatusReading.of(operand, arguments, () -> language, streams, terminal, _ ->
+				{ })) {
 			open.put(operand, reading);
 			return line(operand, reading.first());
 		} catch (IOException e) {

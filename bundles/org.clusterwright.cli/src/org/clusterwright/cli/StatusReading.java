@@ -3,6 +3,7 @@ package org.clusterwright.cli;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import org.clusterwright.core.imports.ConnectedCluster;
@@ -26,8 +27,9 @@ final class StatusReading implements AutoCloseable {
 	private final PlannedCluster design;
 	private final boolean isPractice;
 
+	/** @param reached is told of each node of an address that accepts the login */
 	static StatusReading of(String operand, Arguments arguments, Supplier<ClusterLanguage> language, Streams streams,
-			LocalTerminal terminal) throws UsageException, IOException {
+			LocalTerminal terminal, Consumer<HostLink> reached) throws UsageException, IOException {
 		NodeWatches watches = new NodeWatches();
 		// The nodes of an address are asked while their files are still being imported.
 		RunningNodes running = RunningNodes.of(operand, arguments, language, streams, NodeLogin.answers(terminal,
@@ -40,6 +42,7 @@ final class StatusReading implements AutoCloseable {
 
 					@Override
 					public void reached(HostLink link) {
+						reached.accept(link);
 						watches.beginReadiness(link);
 					}
 				});

@@ -79,7 +79,7 @@ final class Why implements Verb {
 					arguments, streams);
 		}
 		try (StatusReading reading = StatusReading.of(source, arguments, language, streams,
-				new LocalTerminal(streams))) {
+				new LocalTerminal(streams), _ -> { })) {
 			ClusterStatus status = reading.withCib();
 			Explainer cib = status.explainer().orElseThrow(() -> new IOException(WhyText.unanswered(status)));
 			status.judgements().stream().filter(found -> found.concern().isAboutApply())
