@@ -36,6 +36,7 @@ final class Bench implements AutoCloseable {
 	private final StallWatch stalls;
 	private final Map<String, Integer> logged = new LinkedHashMap<>();
 	private Snapshot before;
+	private Clients clients;
 	private long prepared = System.currentTimeMillis();
 	private long begun;
 	private LongSummaryStatistics answers = new LongSummaryStatistics();
@@ -82,7 +83,7 @@ final class Bench implements AutoCloseable {
 		switch (exercise) {
 			case Exercise.Death death -> {
 				lab.fail(parts);
-				return List.of(watch.until(this::hasLoss, 0));
+				return List.of(withClients(watch.until(this::hasLoss, 0)));
 			}
 			case Exercise.Split split -> {
 				if (split.command().isPresent()) {
@@ -90,7 +91,7 @@ final class Bench implements AutoCloseable {
 				} else {
 					lab.fail(parts);
 				}
-				return List.of(watch.until(this::hasLoss, AFTERMATH_MILLIS));
+				return List.of(withClients(watch.until(this::hasLoss, AFTERMATH_MILLIS)));
 			}
 			case Exercise.Outage outage -> {
 				lab.fail(parts);
@@ -100,7 +101,8 @@ final class Bench implements AutoCloseable {
 					return List.of(broken);
 				}
 				lab.heal(parts);
-				return outage.undone() ? List.of(broken, watch.until(r -> r.ended() - broken.ended() >= quiet, 0)) : List.of(broken);
+				// No client is asked before the repair, since the node that plays it may be the one that is cut off.
+				return outage.undone() ? List.of(broken, withClients(watch.until(r -> r.ended() - broken.ended() >= quiet, 0))) : List.of(broken);
 			}
 			case Exercise.LoneStart lone -> {
 				restart(List.of(lone.node().name().value()));
@@ -108,12 +110,12 @@ final class Bench implements AutoCloseable {
 			}
 			case Exercise.ColdStart cold -> {
 				restart(subject.nodes());
-				return List.of(watch.until(r -> isWhole(r.after()) || !r.poweredOff().isEmpty(), 0));
+				return List.of(withClients(watch.until(r -> isWhole(r.after()) || !r.poweredOff().isEmpty(), 0)));
 			}
 			case Exercise.Move move -> {
 				String id = subject.service(move.service()).id();
 				move(id, move.to().name().value());
-				Recording moved = watch.until(r -> true, 0);
+				Recording moved = withClients(watch.until(r -> true, 0));
 				if (isWhole(moved.after())) {
 					place(id, before.nodesOf(id).stream().findFirst().orElse(move.to().name().value()));
 					command("crm_resource", "--clear", "--resource", id);
@@ -146,7 +148,13 @@ final class Bench implements AutoCloseable {
 				before = snapshot();
 			}
 		}
+		clients = new Clients(subject, lab, before.running());
 		begin();
+	}
+
+	/** A cluster that has not come to one mind fails the test anyway. */
+	private Recording withClients(Recording recording) throws IOException {
+		return recording.after().isAgreed() ? recording.with(clients.ask(recording.after().running())) : recording;
 	}
 
 	private void begin() throws IOException {
@@ -229,7 +237,7 @@ final class Bench implements AutoCloseable {
 			logs.put(node, lab.log(node).lines().skip(logged.get(node)).toList());
 		}
 		long stall = Math.max(answers.getMax(), stalls.longestSince(prepared));
-		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall, Math.round(answers.getAverage()));
+		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall, Math.round(answers.getAverage()), List.of());
 	}
 
 	@Override

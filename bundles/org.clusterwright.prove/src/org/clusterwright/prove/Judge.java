@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Wiring;
@@ -56,6 +57,11 @@ public final class Judge {
 		ranTwice();
 		if (!(exercise instanceof Exercise.LoneStart)) {
 			servicesAreBack();
+			for (ClientResult result : recording.clients()) {
+				if (result.hasFailed()) {
+					add(Kind.SERVICE_DOWN, result.sentence().replaceFirst("\\.$", ""), false);
+				}
+			}
 			if (faults.isEmpty()) {
 				unanswered();
 			}

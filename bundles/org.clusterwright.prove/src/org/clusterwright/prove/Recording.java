@@ -3,6 +3,7 @@ package org.clusterwright.prove;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.practice.Event;
 
 /**
@@ -13,10 +14,21 @@ import org.clusterwright.practice.Event;
  * @param logs    what each node logged since
  * @param stall   the longest time that this machine kept the test waiting, in milliseconds
  * @param answer  how long a node took on average to answer a query, in milliseconds; under 100 on an idle machine
+ * @param clients what the client check found at the end; empty if it was not made
  */
-public record Recording(long begun, long ended, Snapshot before, Snapshot after, List<Event> journal, Map<String, List<String>> logs, long stall, long answer) {
+public record Recording(long begun, long ended, Snapshot before, Snapshot after, List<Event> journal, Map<String, List<String>> logs, long stall, long answer,
+		List<ClientResult> clients) {
 	static final long STALL_MILLIS = 2_000;
 	private static final long SLOW_ANSWER_MILLIS = 400;
+
+	/** A saved recording may lack the clients. */
+	public Recording {
+		clients = clients == null ? List.of() : clients;
+	}
+
+	public Recording with(List<ClientResult> results) {
+		return new Recording(begun, ended, before, after, journal, logs, stall, answer, results);
+	}
 
 	/** Whether this machine was too busy for timeouts and times to mean anything. */
 	boolean isSlow() {

@@ -1,6 +1,7 @@
 package org.clusterwright.prove;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,7 +15,7 @@ import org.clusterwright.prove.trial.TestRun;
  * A row of a proof.
  *
  * @param attempts the last one decides; none if the test did not run
- * @param notes    about this machine and repeated attempts, as sentences
+ * @param notes    about this machine, repeated attempts and the clients, as sentences
  */
 public record TestResult(PlannedTest test, Basis basis, Status status, List<Fault> faults, Account account, Optional<Forecast> forecast, List<Recording> attempts, List<String> notes) {
 	public enum Status {
@@ -49,8 +50,10 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 		Basis basis = planned.after(test.exercise(), subject, account);
 		List<Fault> faults = attempts.isConclusive() ? Judge.faults(subject, test.exercise(), recording) : List.of();
 		Status status = !attempts.isConclusive() ? Status.INCONCLUSIVE : !faults.isEmpty() ? Status.FAILED : basis.kind() == Basis.Kind.REAL ? Status.PASSED : Status.NO_FAULT;
+		List<String> notes = new ArrayList<>(attempts.notes());
+		recording.clients().stream().filter(result -> !result.hasFailed()).forEach(result -> notes.add(result.sentence()));
 		return new TestResult(test, basis, status, faults, account,
-				Forecast.of(subject, test.exercise(), recording.before()), attempts.recordings(), attempts.notes());
+				Forecast.of(subject, test.exercise(), recording.before()), attempts.recordings(), notes);
 	}
 
 	/** What a reader of "passed" should know besides. */

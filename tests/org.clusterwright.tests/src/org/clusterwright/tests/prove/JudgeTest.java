@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.apply.client.ClientResult;
+import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.practice.Event;
 import org.clusterwright.prove.Fault;
 import org.clusterwright.prove.Judge;
@@ -56,9 +58,26 @@ class JudgeTest {
 		Recorded quiet = Recorded.of("no-delay", "N1a");
 		Recording was = quiet.recording();
 		Snapshot unheard = new Snapshot(was.before().running(), Map.of());
-		Recording silent = new Recording(was.begun(), was.ended(), unheard, was.after(), was.journal(), was.logs(), 0, 0);
+		Recording silent = new Recording(was.begun(), was.ended(), unheard, was.after(), was.journal(), was.logs(), 0, 0, List.of());
 		assertEquals("Pacemaker on an-node01 did not answer, so what runs there is unknown",
 				Judge.faults(quiet.subject(), quiet.test().exercise(), silent).getFirst().text());
+	}
+
+	@Test
+	void aServiceThatRunsButAnswersNoClientFailsTheTest() throws IOException {
+		assertFails(withClient(Verdict.NO_ANSWER, "port 80 refuses connections"), Fault.Kind.SERVICE_DOWN,
+				"web has started on an-node02, but fails the client check: port 80 refuses connections");
+		TestResult answered = withClient(Verdict.ANSWERS, "HTTP 200").result();
+		assertEquals(Status.PASSED, answered.status());
+		assertEquals(List.of("web answers on an-node02: HTTP 200."), answered.notes());
+		assertEquals(List.of("web was not checked by a client on an-node02: it has no port."),
+				withClient(Verdict.NOT_CHECKED, "it has no port").result().notes());
+	}
+
+	private static Recorded withClient(Verdict verdict, String detail) throws IOException {
+		Recorded fenced = Recorded.of("no-delay", "F1");
+		ClientResult result = new ClientResult("web", "web", "an-node01", "an-node02", verdict, -1, false, detail);
+		return new Recorded(fenced.subject(), fenced.test(), fenced.recording().with(List.of(result)));
 	}
 
 	@Test
