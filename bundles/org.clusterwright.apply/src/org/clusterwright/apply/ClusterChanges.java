@@ -54,6 +54,7 @@ import org.clusterwright.core.bundle.packing.Collector;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.effective.Stack;
@@ -221,7 +222,7 @@ public final class ClusterChanges implements AutoCloseable {
 		List<DesignNode> leaving = MembershipSteps.leavingNodes(design, previous, state);
 		Set<String> oldPaths = new TreeSet<>();
 		previous.filter(old -> old != design).ifPresent(old -> design.nodeNames().forEach(node -> old.files(node)
-				.stream().map(Design::target).filter(path -> design.file(node, path).isEmpty())
+				.stream().map(NativeFile::pathOnNode).filter(path -> design.file(node, path).isEmpty())
 				.forEach(oldPaths::add)));
 		if (!leaving.isEmpty() || !oldPaths.isEmpty()) {
 			nodes.addAll(leaving);

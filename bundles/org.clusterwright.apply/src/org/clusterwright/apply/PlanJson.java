@@ -1,10 +1,8 @@
 package org.clusterwright.apply;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.ClusterChanges.Consent;
@@ -17,10 +15,10 @@ import org.clusterwright.apply.step.Review;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepConsequences;
+import org.clusterwright.core.document.JsonArrays;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 
 /** A plan as JSON, for {@code --json} and plan files. docs/reference/commands.md has the fields. */
@@ -35,7 +33,7 @@ public final class PlanJson {
 		json.addProperty("cluster", plan.cluster());
 		json.addProperty("summary", plan.summary());
 		json.add("changes", GSON.toJsonTree(plan.steps().isEmpty() ? List.of() : plan.changes()));
-		json.add("undoes", array(plan.review().undone(), PlanJson::of));
+		json.add("undoes", JsonArrays.of(plan.review().undone(), PlanJson::of));
 		json.add("consents", GSON.toJsonTree(Consent.neededFor(plan).stream()
 				.map(consent -> consent.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList()));
 		add(plan.consequences(), json);
@@ -45,22 +43,16 @@ public final class PlanJson {
 		json.addProperty("destroysData", plan.destroysData());
 		json.add("services", GSON.toJsonTree(plan.services()));
 		json.add("irreversible", GSON.toJsonTree(plan.irreversible()));
-		json.add("steps", array(plan.steps(), PlanJson::of));
+		json.add("steps", JsonArrays.of(plan.steps(), PlanJson::of));
 		json.add("obstacles", GSON.toJsonTree(plan.obstacles()));
 		json.add("refusals", of(plan.refusals()));
-		json.add("kept", array(plan.holds(), PlanJson::of));
+		json.add("kept", JsonArrays.of(plan.holds(), PlanJson::of));
 		json.add("siteObstacles", GSON.toJsonTree(plan.siteObstacles()));
 		json.add("notes", GSON.toJsonTree(Stream.concat(plan.practiceWarning().stream(), plan.notes().stream())
 				.toList()));
 		json.add("warnings", GSON.toJsonTree(plan.warnings()));
 		json.add("missingSecrets", GSON.toJsonTree(plan.secrets()));
 		return json;
-	}
-
-	public static <T> JsonArray array(Collection<T> items, Function<T, JsonElement> form) {
-		JsonArray array = new JsonArray();
-		items.stream().map(form).forEach(array::add);
-		return array;
 	}
 
 	private static JsonObject of(Step step) {
@@ -76,7 +68,7 @@ public final class PlanJson {
 		json.add("services", GSON.toJsonTree(step.services()));
 		add(step.consequences(), json);
 		add(step.risk(), json);
-		json.add("resources", array(step.changes(), PlanJson::of));
+		json.add("resources", JsonArrays.of(step.changes(), PlanJson::of));
 		json.addProperty("diff", step.diff());
 		json.add("designLines", GSON.toJsonTree(step.lines()));
 		json.add("notes", GSON.toJsonTree(step.notes()));
@@ -129,7 +121,7 @@ public final class PlanJson {
 	}
 
 	public static JsonArray of(Map<String, RefusalCode> refusals) {
-		return array(refusals.entrySet(), refusal -> {
+		return JsonArrays.of(refusals.entrySet(), refusal -> {
 			JsonObject json = new JsonObject();
 			json.addProperty("code", refusal.getValue().id());
 			json.addProperty("text", refusal.getKey());

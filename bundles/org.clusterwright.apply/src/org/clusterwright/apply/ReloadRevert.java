@@ -126,11 +126,6 @@ public record ReloadRevert(ClusterChanges changes, ApplyProgress progress) imple
 	}
 
 	@Override
-	public void stepDone(int index, Step step) {
-		// The steps are not those of the plan that the user follows.
-	}
-
-	@Override
 	public void log(String line) {
 		progress.log(line);
 	}

@@ -14,19 +14,13 @@ import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.catalog.StackName;
 
 /** Brings the cluster to a design, or carries out a saved plan. */
-final class ApplyCommand implements Verb {
-	@Override
-	public String name() {
-		return "apply";
+final class ApplyCommand extends Verb {
+	ApplyCommand() {
+		super("apply", "build or change the cluster to match the design");
 	}
 
 	@Override
-	public String purpose() {
-		return "build or change the cluster to match the design";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|PLAN [--yes] [--allow-outage] [--destroy-data] [--secrets F] [--break-lock ID] "
 				+ "[--json]")
 				.operand(Choices.FILE)
@@ -38,7 +32,7 @@ final class ApplyCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		String name = ChangeSession.operand(call);
 		if (SshSource.isRemote(name)) {
 			throw new IOException(DesignInput.importFirst(name));

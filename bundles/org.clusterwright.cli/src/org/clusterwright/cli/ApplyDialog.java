@@ -162,11 +162,6 @@ final class ApplyDialog implements ApplyProgress {
 	}
 
 	@Override
-	public void stepDone(int index, Step step) {
-		// The next heading says so.
-	}
-
-	@Override
 	public void log(String line) {
 		line.lines().forEach(part -> call.print("  " + part));
 	}

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import org.clusterwright.apply.offline.ChangeProcedure;
 import org.clusterwright.core.bundle.export.CollectedFolder;
@@ -22,7 +21,6 @@ import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.output.plan.Plan;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.setup.UpdateScript;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
@@ -31,29 +29,17 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import com.google.gson.stream.JsonWriter;
 
 /** Fetches what a site without Internet needs, or lists it. */
-final class Collect implements Verb {
+final class Collect extends Verb {
 	private static final String LIST = "--list";
 	private static final String SCRIPT = "--script";
 	private static final String UPDATES = "--updates";
 
-	private final Supplier<ClusterLanguage> language;
-
-	Collect(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Collect() {
+		super("collect", "fetch the packages and images that a site without Internet needs");
 	}
 
 	@Override
-	public String name() {
-		return "collect";
-	}
-
-	@Override
-	public String purpose() {
-		return "fetch the packages and images that a site without Internet needs";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [-o DIR] [--since OLD] [--updates LIST]... [--sources FILE]... [--also PACKAGE]... "
 				+ "[--list] [--script] [--json]")
 				.operand(Choices.DESIGN)
@@ -75,7 +61,7 @@ final class Collect implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() != 1) {
@@ -92,7 +78,7 @@ final class Collect implements Verb {
 			throw new UsageException(UPDATES + " goes only with -o, --sources and " + SCRIPT);
 		}
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get(),
+		PlannedDesign planned = PlannedDesign.of(source, call.language(),
 				isForUpdates || EarlierDesign.isGiven(arguments));
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
@@ -103,7 +89,7 @@ final class Collect implements Verb {
 			collectUpdates(new Collector(cluster, plan.get(), new PackingList(List.of())), source, arguments, streams);
 			return OK;
 		}
-		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), language.get(),
+		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), call.language(),
 				streams);
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
 			return FINDINGS;

@@ -3,26 +3,17 @@ package org.clusterwright.cli;
 import java.util.List;
 
 /** Prints a shell's completion script. */
-final class Completion implements Verb {
+final class Completion extends Verb {
 	private final List<Verb> verbs;
 
 	/** @param verbs all commands, by the time this one runs */
 	Completion(List<Verb> verbs) {
+		super("completion", "print the completion script for a shell");
 		this.verbs = verbs;
 	}
 
 	@Override
-	public String name() {
-		return "completion";
-	}
-
-	@Override
-	public String purpose() {
-		return "print the completion script for a shell";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("bash|zsh|fish")
 				.operand(Choices.oneOf("bash", "zsh", "fish"))
 				.text("The .deb and the .rpm install these scripts. Otherwise, add a line to the shell's startup "
@@ -33,7 +24,7 @@ final class Completion implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException {
+	int run(Invocation call) throws UsageException {
 		Streams streams = call.streams();
 		List<String> shells = call.arguments().operands();
 		if (shells.size() != 1) {

@@ -2,9 +2,7 @@ package org.clusterwright.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
 import org.clusterwright.core.imports.ConnectedCluster;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.status.console.ConsoleRefusal;
@@ -13,25 +11,13 @@ import org.clusterwright.status.console.GuestSearch;
 import org.clusterwright.status.console.RunningGuest;
 
 /** The serial console or the screen of a guest. */
-final class Console implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Console(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Console extends Verb {
+	Console() {
+		super("console", "open a guest's serial console or screen, on the node that runs it");
 	}
 
 	@Override
-	public String name() {
-		return "console";
-	}
-
-	@Override
-	public String purpose() {
-		return "open a guest's serial console or screen, on the node that runs it";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|ssh://HOST GUEST [--screen] [--dry-run] [--json]")
 				.operand(Choices.FILE)
 				.text("Asks libvirt on every node where the guest runs, and opens its serial console. Ctrl+] leaves "
@@ -44,7 +30,7 @@ final class Console implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() != 2 || arguments.operands().get(1).isBlank()) {
@@ -57,7 +43,7 @@ final class Console implements Verb {
 		if (!arguments.has("--screen") && !arguments.has("--dry-run") && !terminal.isInteractive()) {
 			throw new UsageException("a serial console needs a terminal; run this in one, or add --dry-run");
 		}
-		try (RunningNodes running = RunningNodes.of(arguments.operands().get(0), arguments, language, streams,
+		try (RunningNodes running = RunningNodes.of(arguments.operands().get(0), arguments, call::language, streams,
 				NodeLogin.answers(terminal, arguments), ConnectedCluster.Listener.NOBODY)) {
 			GuestSearch.Connections connections = node ->
 					(running.hasDesign() ? running.nodes().get(node).link() : running.answering(node)).connection();

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.diagram.ConstraintScene;
@@ -22,14 +21,13 @@ import org.clusterwright.core.diagram.StorageDiagram;
 import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 
 /** Draws a design. */
-final class Diagram implements Verb {
+final class Diagram extends Verb {
 	private static final SequencedMap<String, List<String>> FORMATS = new LinkedHashMap<>();
 
 	static {
@@ -38,24 +36,12 @@ final class Diagram implements Verb {
 		FORMATS.put("png", List.of("png"));
 	}
 
-	private final Supplier<ClusterLanguage> language;
-
-	Diagram(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Diagram() {
+		super("diagram", "draw a storage, network or constraints diagram");
 	}
 
 	@Override
-	public String name() {
-		return "diagram";
-	}
-
-	@Override
-	public String purpose() {
-		return "draw a storage, network or constraints diagram";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--kind storage|network|constraints] [--format svg|png|txt] [--sizes] [--dark] "
 				+ "[--comment] [-o FILE]")
 				.operand(Choices.DESIGN)
@@ -80,7 +66,7 @@ final class Diagram implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() != 1) {
@@ -93,8 +79,8 @@ final class Diagram implements Verb {
 			throw new UsageException("--comment requires --format txt");
 		}
 		double scale = scale(arguments);
-		DesignInput source = RunningNodes.input(arguments.operands().get(0), arguments, language, streams);
-		ParsedDesign design = source.validate(language.get());
+		DesignInput source = RunningNodes.input(arguments.operands().get(0), arguments, call::language, streams);
+		ParsedDesign design = source.validate(call.language());
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		FindingReport report = new FindingReport();
 		report.add(source.name(), errors);

@@ -24,29 +24,24 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.text.WordList;
 
 /** Says where a cluster differs from its design, and takes such changes into the design. */
-final class DriftCommand implements Verb {
+final class DriftCommand extends Verb {
 	private static final String ADOPT = "--adopt";
 	private static final String YES = "--yes";
 	private static final String INDENT = "    ";
 	private static final String PUT_BACK = "To put the cluster back to the design, run " + command("apply") + ".";
 
-	@Override
-	public String name() {
-		return "drift";
+	DriftCommand() {
+		super("drift", "list where the running cluster differs from the design");
 	}
 
 	@Override
-	public String purpose() {
-		return "list where the running cluster differs from the design";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--adopt [ID]... [--yes]] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Compares the nodes with each other, and their files and running settings with the design. "
@@ -65,7 +60,7 @@ final class DriftCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		if (!call.has(ADOPT)) {
 			if (call.has(YES)) {
 				throw call.usageError(YES + " is for " + ADOPT);
@@ -140,8 +135,8 @@ final class DriftCommand implements Verb {
 			save(session, adoption.text());
 		}
 		List<String> adopted = adoption.adopted().stream().map(Item::id).toList();
-		session.json().add("adopted", array(adopted));
-		session.json().add("left", array(left));
+		session.json().add("adopted", JsonArrays.of(adopted));
+		session.json().add("left", JsonArrays.of(left));
 		session.json().addProperty("designDiff", diff);
 		session.say(adopted.isEmpty() ? "The design is unchanged." : "Adopted " + WordList.of(adopted)
 				+ ". Run " + command("apply") + " to record the design on the nodes.");
@@ -206,16 +201,10 @@ final class DriftCommand implements Verb {
 		session.json().addProperty("state", word(drift.state()));
 		session.json().addProperty("summary", drift.verdict());
 		session.json().add("items", items);
-		session.json().add("unchecked", array(drift.unchecked()));
+		session.json().add("unchecked", JsonArrays.of(drift.unchecked()));
 	}
 
 	private static String word(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
-
-	private static JsonArray array(List<String> texts) {
-		JsonArray array = new JsonArray();
-		texts.forEach(array::add);
-		return array;
 	}
 }

@@ -11,21 +11,15 @@ import org.clusterwright.model.findings.Explanations;
 import org.clusterwright.model.findings.FindingTexts;
 
 /** Says of a finding's code what it means, why it matters and what to do. */
-final class Explain implements Verb {
+final class Explain extends Verb {
 	private static final int MOST_ARGUMENTS = 9;
 
-	@Override
-	public String name() {
-		return "explain";
+	Explain() {
+		super("explain", "explain what a problem means, why it matters and how to fix it");
 	}
 
 	@Override
-	public String purpose() {
-		return "explain what a problem means, why it matters and how to fix it";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("[CODE...]")
 				.operands(Choices.oneOf(Stream.of(Code.values()).map(Code::id).toArray(String[]::new)))
 				.text("CODE is what validate prints after the severity, such as two-node-votes. Without CODE, lists "
@@ -33,7 +27,7 @@ final class Explain implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException {
+	int run(Invocation call) throws UsageException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().isEmpty()) {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import org.clusterwright.apply.offline.ChangeProcedure;
 import org.clusterwright.core.bundle.BundleFormat;
@@ -25,14 +24,13 @@ import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.core.output.write.SecretInsertion;
 import org.clusterwright.core.output.write.SecretSource;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.core.runtime.NullProgressMonitor;
 
 /** Writes the bundles that install a design at a site without Internet. */
-final class Export implements Verb {
+final class Export extends Verb {
 	private static final String NODE = "--node";
 	private static final String FORMAT = "--format";
 	private static final String PACKAGES = "--packages";
@@ -43,24 +41,12 @@ final class Export implements Verb {
 	private static final String SIGN_PASSPHRASE = "--sign-passphrase-file";
 	private static final String JSON = "--json";
 
-	private final Supplier<ClusterLanguage> language;
-
-	Export(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Export() {
+		super("export", "create an offline installation bundle for each node");
 	}
 
 	@Override
-	public String name() {
-		return "export";
-	}
-
-	@Override
-	public String purpose() {
-		return "create an offline installation bundle for each node";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE -o DIR [--node N]... [--format tar.gz|dir|rpm] [--packages DIR] [--with-secrets "
 				+ "--secrets FILE] [--sign KEY] [--since OLD] [--managed-only] [--json]")
 				.operand(Choices.DESIGN)
@@ -91,7 +77,7 @@ final class Export implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() != 1) {
@@ -102,8 +88,8 @@ final class Export implements Verb {
 		BundleFormat format = BundleFormat.of(word).orElseThrow(() -> new UsageException(FORMAT + " must be one of " + String.join(", ", BundleFormat.words())));
 		Optional<SecretSource> secrets = secrets(arguments, streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, language.get())
-				: PlannedDesign.of(source, language.get());
+		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, call.language())
+				: PlannedDesign.of(source, call.language());
 		Generate.warnOfMisspelled(arguments.value(SECRETS), planned.design(), streams);
 		FindingReport report = new FindingReport();
 		report.add(source.name(), planned.design().findings());
@@ -131,7 +117,7 @@ final class Export implements Verb {
 			}
 			return FINDINGS;
 		}
-		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), language.get(), streams);
+		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), call.language(), streams);
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
 			print(report, Optional.empty(), arguments, streams);
 			return FINDINGS;
@@ -168,7 +154,7 @@ final class Export implements Verb {
 	/** With the findings, so that they are told too when the disk does not play along. */
 	private static BundleExport.Outcome write(BundleRequest request, Optional<BundledChange> change) {
 		try {
-			return BundleExport.writeChange(request, change, new NullProgressMonitor());
+			return BundleExport.write(request, change, new NullProgressMonitor());
 		} catch (IOException e) {
 			return BundleExport.Outcome.refused(IoMessages.of(e));
 		}

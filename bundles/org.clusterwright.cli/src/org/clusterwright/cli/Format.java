@@ -5,36 +5,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.dsl.ide.ClusterEditor;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.dsl.ide.TextLimits;
 import org.clusterwright.model.findings.Finding;
 
 /** Lays out designs as the formatter does it, in place. */
-final class Format implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Format(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Format extends Verb {
+	Format() {
+		super("format", "format designs in place, or standard input (\"-\") to standard output");
 	}
 
 	@Override
-	public String name() {
-		return "format";
-	}
-
-	@Override
-	public String purpose() {
-		return "format designs in place, or standard input (\"-\") to standard output";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE... [--check] [--json]")
 				.operands(Choices.DESIGN)
 				.text("Each file is replaced atomically. A file with syntax errors is left unchanged, and the exit "
@@ -45,7 +31,7 @@ final class Format implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().isEmpty()) {
@@ -60,7 +46,7 @@ final class Format implements Verb {
 		boolean failed = false;
 		for (String file : arguments.operands()) {
 			try {
-				format(DesignInput.read(file, streams), check, streams, report, changed);
+				format(DesignInput.read(file, streams), check, call, report, changed);
 			} catch (IOException e) {
 				streams.complain(IoMessages.of(e));
 				failed = true;
@@ -77,15 +63,16 @@ final class Format implements Verb {
 		return failed ? FAILED : report.hasErrors() || check && !changed.isEmpty() ? FINDINGS : OK;
 	}
 
-	private void format(DesignInput source, boolean check, Streams streams, FindingReport report, List<String> changed) throws IOException {
-		ParsedDesign design = source.validate(language.get());
+	private void format(DesignInput source, boolean check, Invocation call, FindingReport report, List<String> changed) throws IOException {
+		Streams streams = call.streams();
+		ParsedDesign design = source.validate(call.language());
 		if (design.hasSyntaxErrors()) {
 			report.add(source.name(), design.findings().stream().filter(Finding::isError).toList());
 			return;
 		}
 		switch (source.content()) {
 			case TextLimits.Decoded.Text text -> {
-				String formatted = Replacement.apply(text.text(), new ClusterEditor(language.get()).format(text.text()));
+				String formatted = Replacement.apply(text.text(), new ClusterEditor(call.language()).format(text.text()));
 				if (!formatted.equals(text.text())) {
 					changed.add(source.name());
 				}

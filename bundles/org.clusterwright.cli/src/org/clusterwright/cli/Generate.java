@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ImportedSecrets;
@@ -24,7 +23,6 @@ import org.clusterwright.core.output.write.TreeFile;
 import org.clusterwright.core.output.write.TreeRequest;
 import org.clusterwright.core.output.write.TreeUpdate;
 import org.clusterwright.core.output.write.TreeWriter;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.formats.NativePath;
 import org.clusterwright.model.effective.Secrets;
@@ -32,7 +30,7 @@ import org.clusterwright.model.findings.Finding;
 import org.eclipse.core.runtime.NullProgressMonitor;
 
 /** Writes the native files of a design. */
-final class Generate implements Verb {
+final class Generate extends Verb {
 	private static final String NODE = "--node";
 	private static final String ONLY = "--only";
 	private static final String BASE = "--base";
@@ -41,24 +39,12 @@ final class Generate implements Verb {
 	private static final String REPLACE_EDITED = "--replace-edited";
 	private static final String FOR_COMPARISON = "--for-comparison";
 
-	private final Supplier<ClusterLanguage> language;
-
-	Generate(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Generate() {
+		super("generate", "generate the configuration files for every node");
 	}
 
 	@Override
-	public String name() {
-		return "generate";
-	}
-
-	@Override
-	public String purpose() {
-		return "generate the configuration files for every node";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE -o DIR [--node N] [--only GLOB] [--base ROOT] [--secrets FILE] [--replace-edited] "
 				+ "[--for-comparison] [--json]")
 				.operand(Choices.DESIGN)
@@ -83,7 +69,7 @@ final class Generate implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() != 1) {
@@ -94,7 +80,7 @@ final class Generate implements Verb {
 		SecretSource secrets = secrets(arguments.value("--secrets"), streams);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
 		boolean compared = arguments.has(FOR_COMPARISON);
-		PlannedDesign whole = compared ? PlannedDesign.forComparison(source, language.get()) : PlannedDesign.of(source, language.get());
+		PlannedDesign whole = compared ? PlannedDesign.forComparison(source, call.language()) : PlannedDesign.of(source, call.language());
 		Optional<PlannedDesign> partial = only.flatMap(whole::despiteErrors);
 		PlannedDesign planned = partial.orElse(whole);
 		FindingReport report = new FindingReport();
@@ -105,7 +91,7 @@ final class Generate implements Verb {
 		}
 		warnOfMisspelled(arguments.value("--secrets"), planned.design(), streams);
 		Consumer<String> reading = path -> streams.note("reading passwords from " + path + " (imported-from); do not share the generated files");
-		SecretSource known = compared && plan.isPresent() ? secrets.or(new ImportedSecrets(language.get(), planned.design().root().orElseThrow(), reading)) : secrets;
+		SecretSource known = compared && plan.isPresent() ? secrets.or(new ImportedSecrets(call.language(), planned.design().root().orElseThrow(), reading)) : secrets;
 		Optional<SecretInsertion> filled = plan.map(p -> SecretInsertion.into(p, known));
 		filled.ifPresent(f -> report.add(source.name(), planned.design().unsilenced(SecretFindings.of(planned.design(), f))));
 		plan.ifPresent(p -> report.add(source.name(), planned.sinceLastWritten(p, new WrittenPlace(directory, WrittenPlace.Shape.TREES))));

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /** Says what the verbs do. */
-final class Help implements Verb {
+final class Help extends Verb {
 	/** Picocli lays out the columns. It would also break a line inside a path, so it gets room for any text. */
 	private static final int UNBROKEN = 1_000;
 	private static final Pattern ROW = Pattern.compile("(.*  )(\\S.*)");
@@ -17,27 +17,18 @@ final class Help implements Verb {
 
 	/** @param verbs all commands, by the time this one runs */
 	Help(List<Verb> verbs) {
+		super("help", "show help for a command");
 		this.verbs = verbs;
 	}
 
 	@Override
-	public String name() {
-		return "help";
-	}
-
-	@Override
-	public String purpose() {
-		return "show help for a command";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("[VERB]")
 				.operand(Choices.commands(verbs));
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException {
+	int run(Invocation call) throws UsageException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() > 1) {

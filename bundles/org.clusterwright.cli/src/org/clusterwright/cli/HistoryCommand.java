@@ -14,21 +14,15 @@ import org.clusterwright.model.text.WordList;
 import com.google.gson.Gson;
 
 /** Lists who applied what, and when. */
-final class HistoryCommand implements Verb {
+final class HistoryCommand extends Verb {
 	private static final String DESIGN = "--design";
 
-	@Override
-	public String name() {
-		return "history";
+	HistoryCommand() {
+		super("history", "list who applied what to the cluster, and when");
 	}
 
 	@Override
-	public String purpose() {
-		return "list who applied what to the cluster, and when";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|ssh://HOST [--design N] [--json]")
 				.operand(Choices.FILE)
 				.text("Lists the applies and actions that Clusterwright has recorded on the nodes, oldest first, in "
@@ -48,7 +42,7 @@ final class HistoryCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		Optional<Integer> number = number(call, DESIGN);
 		ChangeSession.Work work = session -> {
 			if (number.isEmpty()) {

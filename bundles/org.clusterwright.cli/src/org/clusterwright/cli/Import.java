@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.files.OutputFile;
@@ -21,7 +20,6 @@ import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.ImportedDesign;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.output.write.SecretFile;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.imports.FileOwners;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.stacks.StackDetection;
@@ -29,29 +27,17 @@ import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SharedAnswers;
 
 /** Creates a design from the files of an existing cluster. */
-final class Import implements Verb {
+final class Import extends Verb {
 	private static final String JSON = "--json";
 	private static final String REPORT = "--report";
 	private static final String SECRETS = "--secrets";
 
-	private final Supplier<ClusterLanguage> language;
-
-	Import(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Import() {
+		super("import", "create a design from the files of an existing cluster");
 	}
 
 	@Override
-	public String name() {
-		return "import";
-	}
-
-	@Override
-	public String purpose() {
-		return "create a design from the files of an existing cluster";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("SOURCE... [-o FILE] [--secrets FILE] [--no-protect] [--report] [--json]")
 				.operands(Choices.FILE)
 				.text("SOURCE is a configuration file with any name; a folder with the root or /etc of one or more "
@@ -73,7 +59,7 @@ final class Import implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().isEmpty()) {
@@ -84,7 +70,7 @@ final class Import implements Verb {
 		if (file.isPresent() && secrets.map(s -> s.toAbsolutePath().normalize()).equals(Optional.of(file.get().toAbsolutePath().normalize()))) {
 			throw new UsageException("the design and the secrets need separate files");
 		}
-		ImportedDesign design = design(arguments, streams);
+		ImportedDesign design = design(call, arguments, streams);
 		if (file.isPresent()) {
 			refuseSource(file.get(), arguments, design);
 		}
@@ -105,7 +91,7 @@ final class Import implements Verb {
 		return OK;
 	}
 
-	private ImportedDesign design(Arguments arguments, Streams streams) throws UsageException, IOException {
+	private ImportedDesign design(Invocation call, Arguments arguments, Streams streams) throws UsageException, IOException {
 		Optional<String> protection = ProtectionOptions.value(arguments);
 		List<FoundFile> found = new ArrayList<>();
 		Set<String> skipped = new TreeSet<>();
@@ -120,7 +106,7 @@ final class Import implements Verb {
 			} else if (ImportSources.isContent(source) && !ImportSources.exists(source)) {
 				throw new UsageException("a source is no existing file; to import text, pipe it to 'import -'");
 			}
-			List<FoundFile> files = SshSource.isRemote(source) ? fetch(NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source, arguments.has(REPORT) ? skipped::add : name -> { });
+			List<FoundFile> files = SshSource.isRemote(source) ? fetch(call, NodeLogin.at(source, arguments, answers.orElseThrow()), arguments, streams) : ImportSources.read(source, arguments.has(REPORT) ? skipped::add : name -> { });
 			if (files.isEmpty() && arguments.operands().size() > 1) {
 				streams.warn("no cluster configuration found in " + source);
 			}
@@ -130,7 +116,7 @@ final class Import implements Verb {
 			found.addAll(files);
 		}
 		try {
-			ImportedDesign design = new DesignImport(language.get(), protection).read(found, local);
+			ImportedDesign design = new DesignImport(call.language(), protection).read(found, local);
 			design.files().forEach(file -> skipped.remove(file.file().name()));
 			design.notes().forEach(note -> skipped.remove(note.file()));
 			// These are read for the node's name and the stack.
@@ -142,7 +128,7 @@ final class Import implements Verb {
 		}
 	}
 
-	private List<FoundFile> fetch(AddressLogin login, Arguments arguments, Streams streams) throws IOException {
+	private List<FoundFile> fetch(Invocation call, AddressLogin login, Arguments arguments, Streams streams) throws IOException {
 		if (arguments.operands().size() > 1 || ImportSources.node(login.address()).isPresent()) {
 			try (HostLink link = login.link(login.host())) {
 				return SshSource.read(login.address(), link.connection());
@@ -150,7 +136,7 @@ final class Import implements Verb {
 		}
 		try (ConnectedCluster cluster = new ConnectedCluster(login, ConnectedCluster.Depth.EVERYTHING, ConnectedCluster.Listener.NOBODY)) {
 			// It loads while the nodes are read.
-			language.get();
+			call.language();
 			RunningNodes.warnOfUnread(cluster, streams);
 			Optional<String> unknown = cluster.whyNoResources();
 			if (!cluster.members().isEmpty()) {

@@ -21,6 +21,7 @@ import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.local.LocalMachine;
 
 import com.google.gson.stream.JsonWriter;
@@ -56,7 +57,7 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 		long errors = design.findings().stream().filter(Finding::isError).count();
 		long warnings = design.findings().stream().filter(f -> f.severity() == Severity.WARNING).count();
 		if (errors + warnings > 0) {
-			streams.note("the design has " + count(errors, "error") + " and " + count(warnings, "warning")
+			streams.note("the design has " + WordList.count(errors, "error") + " and " + WordList.count(warnings, "warning")
 					+ file.map(f -> "; to see them: clusterwright validate "
 							+ LocalMachine.current().quote(f.toString())).orElse(""));
 		}
@@ -82,18 +83,18 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 		for (Outcome outcome : SUMMARY) {
 			long lines = design.files().stream().mapToLong(f -> f.count(outcome)).sum();
 			if (lines > 0) {
-				counts.add((counts.isEmpty() ? count(lines, "line") : lines) + " " + outcome.label());
+				counts.add((counts.isEmpty() ? WordList.count(lines, "line") : lines) + " " + outcome.label());
 			}
 		}
-		streams.note("imported " + count(design.files().size(), "file") + (counts.isEmpty() ? "" : ": " + String.join(", ", counts)));
+		streams.note("imported " + WordList.count(design.files().size(), "file") + (counts.isEmpty() ? "" : ": " + String.join(", ", counts)));
 	}
 
 	private void passwords(boolean saved) {
 		if (!masked().isEmpty()) {
-			streams.note(count(masked().size(), "password") + " masked in the source; you will have to supply " + String.join(", ", masked()));
+			streams.note(WordList.count(masked().size(), "password") + " masked in the source; you will have to supply " + String.join(", ", masked()));
 		}
 		if (!design.passwords().isEmpty() && !saved) {
-			streams.note(count(design.passwords().size(), "password") + " kept out of the design; to save passwords, add --secrets FILE");
+			streams.note(WordList.count(design.passwords().size(), "password") + " kept out of the design; to save passwords, add --secrets FILE");
 		}
 	}
 
@@ -151,9 +152,5 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 
 	private static String word(Enum<?> kind) {
 		return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
-
-	private static String count(long number, String noun) {
-		return number + " " + noun + (number == 1 ? "" : "s");
 	}
 }

@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.clusterwright.core.imports.ConnectedCluster;
+import org.clusterwright.core.output.plan.PlacedLineChecks;
 import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
+import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.HostLink;
@@ -26,21 +27,24 @@ import org.clusterwright.status.live.Place;
 
 /** One run of a command: its arguments, its output, its user and its connections. */
 final class Invocation implements AutoCloseable {
+	/** A program that runs several command lines sets the language up only for the first. */
+	private static ClusterLanguage language;
+
 	private final String name;
 	private final Arguments arguments;
 	private final Streams streams;
-	private final Supplier<ClusterLanguage> language;
+	private final Optional<StackName> stack;
 	private final FindingReport report = new FindingReport();
 	private LocalTerminal terminal;
 	private StopSignal signal;
 	private SharedAnswers answers;
 	private RunningNodes running;
 
-	Invocation(String name, Arguments arguments, Streams streams, Supplier<ClusterLanguage> language) {
+	Invocation(String name, Arguments arguments, Streams streams) throws UsageException {
 		this.name = name;
 		this.arguments = arguments;
 		this.streams = streams;
-		this.language = language;
+		stack = arguments.stack();
 	}
 
 	Arguments arguments() {
@@ -77,8 +81,18 @@ final class Invocation implements AutoCloseable {
 		return new IOException(message + " (see \"clusterwright help " + name + "\")");
 	}
 
+	/** Reads designs for the stack that {@code --stack} names, whatever they say. */
 	ClusterLanguage language() {
-		return language.get();
+		return stack.map(languageAsWritten()::on).orElseGet(Invocation::languageAsWritten);
+	}
+
+	/** Reads each design for the stack that it names. Setting it up is half of the time of a run. */
+	static synchronized ClusterLanguage languageAsWritten() {
+		if (language == null) {
+			language = new ClusterLanguage(PlacedLineChecks::in);
+			Thread.ofPlatform().daemon().name("rules").start(language::prepareRules);
+		}
+		return language;
 	}
 
 	/** Reads and checks a design; {@code -} is standard input. Its errors are printed, or go into the JSON. */
@@ -122,7 +136,7 @@ final class Invocation implements AutoCloseable {
 	ParsedDesign connect(String address, ConnectedCluster.Depth depth, boolean needsResources)
 			throws IOException {
 		try {
-			running = RunningNodes.at(NodeLogin.at(address, arguments, answers()), depth, language,
+			running = RunningNodes.at(NodeLogin.at(address, arguments, answers()), depth, this::language,
 					ConnectedCluster.Listener.NOBODY);
 		} catch (UsageException e) {
 			throw usageError(e.getMessage());

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.FollowedLog;
 import org.clusterwright.remote.HostLink;
@@ -51,7 +49,7 @@ import org.clusterwright.status.logs.Severity;
 import org.clusterwright.status.readers.NodeMask;
 
 /** Shows the logs of several hosts as one, or what happened to the cluster in them. */
-final class Logs implements Verb {
+final class Logs extends Verb {
 	private static final int LINES_BEFORE_FLUSH = 1 << 16;
 	private static final String DESIGN = ".cluster";
 	private static final long DAY = Duration.ofDays(1).toMillis();
@@ -62,24 +60,12 @@ final class Logs implements Verb {
 	private static final int LAST_LINES = 10;
 	private static final int ALL_LINES = -1;
 
-	private final Supplier<ClusterLanguage> language;
-
-	Logs(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Logs() {
+		super("logs", "merge the logs of all nodes by time, or summarize what happened to the cluster");
 	}
 
 	@Override
-	public String name() {
-		return "logs";
-	}
-
-	@Override
-	public String purpose() {
-		return "merge the logs of all nodes by time, or summarize what happened to the cluster";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("SOURCE... [--since TIME] [--until TIME] [--around TIME] [--host H]... [--severity S] "
 				+ "[--grep REGEX] [--events] [--all] [--design FILE] [--json] [--follow] [--save ARCHIVE]")
 				.operands(Choices.FILE)
@@ -117,7 +103,7 @@ final class Logs implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		List<String> designs = arguments.operands().stream().filter(o -> o.endsWith(DESIGN) || SshSource.isRemote(o)).toList();
@@ -136,7 +122,7 @@ final class Logs implements Verb {
 		EvidenceSet inquiry = new EvidenceSet();
 		Optional<StatusReading> reading = Optional.empty();
 		if (arguments.value("--design").isPresent()) {
-			addDesign(inquiry, arguments.value("--design").get(), NodeLogin.read(arguments.value("--design").get(), arguments, language.get(), streams));
+			addDesign(inquiry, arguments.value("--design").get(), NodeLogin.read(arguments.value("--design").get(), arguments, call.language(), streams));
 		}
 		LocalTerminal terminal = new LocalTerminal(streams);
 		SharedAnswers answers = NodeLogin.answers(terminal, arguments);
@@ -149,7 +135,7 @@ final class Logs implements Verb {
 				sources.keepTexts(inquiry::wants);
 			}
 			for (String design : designs) {
-				clusters.add(RunningNodes.of(design, arguments, language, streams, answers, ConnectedCluster.Listener.NOBODY));
+				clusters.add(RunningNodes.of(design, arguments, call::language, streams, answers, ConnectedCluster.Listener.NOBODY));
 				if (arguments.has("--events")) {
 					addDesign(inquiry, design, clusters.getLast().design());
 				}
@@ -168,7 +154,7 @@ final class Logs implements Verb {
 				}
 			}
 			if (arguments.has("--events")) {
-				inquiry.addFiles(sources, language).forEach(streams::warn);
+				inquiry.addFiles(sources, call::language).forEach(streams::warn);
 			}
 			if (arguments.has("--events") && clusters.size() == 1 && !arguments.has("--follow")
 					&& Stream.of("--until", "--around", "--host", "--save").allMatch(option -> arguments.value(option)

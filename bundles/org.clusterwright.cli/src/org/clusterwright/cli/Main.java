@@ -9,32 +9,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.files.Sha256;
-import org.clusterwright.core.output.plan.PlacedLineChecks;
 import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.remote.local.LocalConsole;
 import org.clusterwright.remote.local.LocalMachine;
 
 /** The command line: one verb, the same code as the desktop, on a flat class path and without OSGi. */
 public final class Main {
-	private final Once language;
 	private final List<Verb> verbs;
 
-	private Main(Once language) {
-		this.language = language;
-		verbs = new ArrayList<>(List.of(new New(language, () -> language.stack),
-				new Validate(language), new Generate(language), new Collect(language), new Export(language), new Import(language), new Format(language), new Show(language), new Diagram(language),
-				new WhatIfVerb(language),
-				new RunbookVerb(language), new MonitoringVerb(language),
-				new Migrate(() -> language.stack, language::asWritten), new Logs(language), new Status(language), new Why(language), new Ssh(language),
-				new Console(language), new Practice(language),
-				new Prove(language, language::asWritten),
-				new PlanCommand(), new ApplyCommand(), new DriftCommand(), new HistoryCommand(), new RollbackCommand(),
-				new OperateCommand(), new SupportCommand(), new Lsp(language), new Explain()));
+	private Main() {
+		verbs = new ArrayList<>(List.of(new New(), new Validate(), new Generate(), new Collect(), new Export(),
+				new Import(), new Format(), new Show(), new Diagram(), new WhatIfVerb(), new RunbookVerb(),
+				new MonitoringVerb(), new Migrate(), new Logs(), new Status(), new Why(), new Ssh(), new Console(),
+				new Practice(), new Prove(), new PlanCommand(), new ApplyCommand(), new DriftCommand(),
+				new HistoryCommand(), new RollbackCommand(), new OperateCommand(), new SupportCommand(), new Lsp(),
+				new Explain()));
 		verbs.addAll(List.of(new Completion(verbs), new ManPage(verbs), new Version(), new Help(verbs)));
 	}
 
@@ -53,7 +45,7 @@ public final class Main {
 		if (Boolean.getBoolean("clusterwright.smallHeap")) {
 			SmallHeap.watch();
 		}
-		int exit = run(args, new Streams(console.input(), out, err, System.getenv(), console.showsErrors()), new Once());
+		int exit = run(args, new Streams(console.input(), out, err, System.getenv(), console.showsErrors()));
 		// System.exit first searches the class path for a logger, which takes a twentieth of a run.
 		if (exit != Verb.OK || isAnotherThreadAwaited()) {
 			System.exit(exit);
@@ -78,11 +70,11 @@ public final class Main {
 	}
 
 	public static int run(String[] args, InputStream in, OutputStream out, OutputStream err, Map<String, String> environment) {
-		return run(args, new Streams(in, new Output(out), new Output(err), environment, false), new Once());
+		return run(args, new Streams(in, new Output(out), new Output(err), environment, false));
 	}
 
-	private static int run(String[] args, Streams streams, Once language) {
-		Main main = new Main(language);
+	private static int run(String[] args, Streams streams) {
+		Main main = new Main();
 		int exit;
 		boolean told = false;
 		try {
@@ -131,8 +123,7 @@ public final class Main {
 			return run(List.of("help", name), streams);
 		}
 		Arguments arguments = verb.parse(rest);
-		arguments.stack().ifPresent(language::readFor);
-		try (Invocation call = new Invocation(name, arguments, streams, language)) {
+		try (Invocation call = new Invocation(name, arguments, streams)) {
 			return verb.run(call);
 		} catch (IOException e) {
 			OtherReader.after(name, arguments).ifPresent(streams::note);
@@ -147,33 +138,5 @@ public final class Main {
 
 	private String names() {
 		return String.join(", ", verbs.stream().map(Verb::name).toList());
-	}
-
-	/** Makes the language when a verb first needs it: half of the time of a run. */
-	private static final class Once implements Supplier<ClusterLanguage> {
-		/** A program that runs several command lines sets the language up only for the first. */
-		private static ClusterLanguage language;
-		private Optional<StackName> stack = Optional.empty();
-
-		/** Reads designs for this stack, whatever they say. */
-		void readFor(StackName name) {
-			stack = Optional.of(name);
-		}
-
-		@Override
-		public ClusterLanguage get() {
-			return stack.map(asWritten()::on).orElseGet(this::asWritten);
-		}
-
-		/** Reads each design for the stack that it names. */
-		ClusterLanguage asWritten() {
-			synchronized (Once.class) {
-				if (language == null) {
-					language = new ClusterLanguage(PlacedLineChecks::in);
-					Thread.ofPlatform().daemon().name("rules").start(language::prepareRules);
-				}
-				return language;
-			}
-		}
 	}
 }

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Prints the help of all commands as a man page. It has no date, so that it is reproducible. */
-final class ManPage implements Verb {
+final class ManPage extends Verb {
 	private static final String HEAD = """
 			.\\" Written by "clusterwright man".
 			.TH CLUSTERWRIGHT 1 "" "Clusterwright %s" "User Commands"
@@ -38,27 +38,18 @@ final class ManPage implements Verb {
 
 	/** @param verbs all commands, by the time this one runs */
 	ManPage(List<Verb> verbs) {
+		super("man", "print the man page");
 		this.verbs = verbs;
 	}
 
 	@Override
-	public String name() {
-		return "man";
-	}
-
-	@Override
-	public String purpose() {
-		return "print the man page";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("")
 				.text("The .deb and the .rpm install it. Otherwise, read it with: clusterwright man | man -l -");
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		if (!call.arguments().operands().isEmpty()) {
 			throw new UsageException("man takes no arguments");

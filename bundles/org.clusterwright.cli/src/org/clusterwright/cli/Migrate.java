@@ -5,14 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 import org.clusterwright.core.editing.migrate.Migration;
 import org.clusterwright.core.editing.migrate.MigrationNote;
 import org.clusterwright.core.editing.migrate.MigrationNote.Kind;
 import org.clusterwright.core.editing.migrate.MigrationStep;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Replacement;
@@ -22,30 +19,15 @@ import org.clusterwright.model.text.VisibleText;
 import com.google.gson.stream.JsonWriter;
 
 /** Reports what changes when a design moves to another stack. */
-final class Migrate implements Verb {
+final class Migrate extends Verb {
 	private static final String INDENT = "      ";
 
-	private final Supplier<Optional<StackName>> target;
-	private final Supplier<ClusterLanguage> language;
-
-	/** @param language reads a design for its own stack, not for the target */
-	Migrate(Supplier<Optional<StackName>> target, Supplier<ClusterLanguage> language) {
-		this.target = target;
-		this.language = language;
+	Migrate() {
+		super("migrate", "show what changes when a design moves to another stack");
 	}
 
 	@Override
-	public String name() {
-		return "migrate";
-	}
-
-	@Override
-	public String purpose() {
-		return "show what changes when a design moves to another stack";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE --stack NAME [-o NEW.cluster] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Lists what the design gains, loses and leaves for you to decide, with line numbers, and then "
@@ -58,17 +40,17 @@ final class Migrate implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
-		if (arguments.operands().size() != 1 || target.get().isEmpty()) {
+		if (arguments.operands().size() != 1 || arguments.stack().isEmpty()) {
 			throw new UsageException("specify one design and the new stack: --stack " + String.join("|", StackName.withSystem().stream().map(StackName::toString).toList()));
 		}
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
-		ParsedDesign design = source.validate(language.get());
+		ParsedDesign design = source.validate(Invocation.languageAsWritten());
 		Migration migration;
 		try {
-			migration = Migration.of(language.get(), design, target.get().get());
+			migration = Migration.of(Invocation.languageAsWritten(), design, arguments.stack().get());
 		} catch (RefusedEdit e) {
 			throw new IOException(source.name() + ": " + VisibleText.of(e.getMessage()), e);
 		}

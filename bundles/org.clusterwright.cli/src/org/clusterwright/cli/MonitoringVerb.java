@@ -7,40 +7,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.core.runbook.monitoring.Monitoring;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 
 /** Writes the Prometheus rules of a design, or what they need. */
-final class MonitoringVerb implements Verb {
+final class MonitoringVerb extends Verb {
 	private static final String URL = "--runbook-url";
 	private static final String JOB = "--job";
 	private static final String NETWORK = "--network";
 	private static final String SCRAPE = "--scrape-config";
 	private static final String LINKS = "--link-script";
 
-	private final Supplier<ClusterLanguage> language;
-
-	MonitoringVerb(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	MonitoringVerb() {
+		super("monitoring", "write Prometheus alert rules");
 	}
 
 	@Override
-	public String name() {
-		return "monitoring";
-	}
-
-	@Override
-	public String purpose() {
-		return "write Prometheus alert rules";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--runbook-url URL | --scrape-config [--network N] | --link-script] [--job NAME] [-o "
 				+ "FILE]")
 				.operand(Choices.DESIGN)
@@ -61,14 +47,14 @@ final class MonitoringVerb implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		check(arguments);
 		URI url = url(arguments.value(URL).orElse("runbook.html"));
 		Optional<Path> file = arguments.file();
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
-		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
+		PlannedDesign planned = PlannedDesign.of(source, call.language(), true);
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,38 +21,22 @@ import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.imports.machines.Machine;
 import org.clusterwright.core.imports.machines.MachineAnswers;
 import org.clusterwright.core.imports.machines.MachineReader;
-import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.SshHost;
 
 /** Creates a design from a template: the wizard without a display. */
-final class New implements Verb {
+final class New extends Verb {
 	private static final String LIKE = "--like";
 	private static final String FROM = "--from";
 	private static final String QUESTIONS = "--questions";
 
-	private final Supplier<ClusterLanguage> language;
-	private final Supplier<Optional<StackName>> stack;
-
-	New(Supplier<ClusterLanguage> language, Supplier<Optional<StackName>> stack) {
-		this.language = language;
-		this.stack = stack;
+	New() {
+		super("new", "create a design from a template");
 	}
 
 	@Override
-	public String name() {
-		return "new";
-	}
-
-	@Override
-	public String purpose() {
-		return "create a design from a template";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("TEMPLATE [KEY=VALUE]... [-o FILE] [--from ssh://HOST]... [--like FILE] [--no-protect] "
 				+ "[--questions]")
 				.operand(Choices.oneOf())
@@ -78,14 +61,14 @@ final class New implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		Map<String, String> given = answers(arguments);
 		Map<String, String> answers = new HashMap<>();
 		if (arguments.value(LIKE).isPresent()) {
 			DesignInput source = DesignInput.read(arguments.value(LIKE).get(), streams);
-			answers.putAll(SimilarDesign.answers(source.parse(language.get()))
+			answers.putAll(SimilarDesign.answers(source.parse(call.language()))
 					.orElseThrow(() -> new UsageException(source.name() + " is not a readable design with at least one node")));
 		} else if (!given.containsKey("template")) {
 			throw new UsageException("name a template: " + Stream.of(Template.values()).map(Template::id).collect(Collectors.joining(", ")));
@@ -105,7 +88,7 @@ final class New implements Verb {
 			print(obstacle.get(), streams);
 			return FINDINGS;
 		}
-		NewDesignReview review = found.addTo(NewDesignReview.of(draft, language.get(), () -> false));
+		NewDesignReview review = found.addTo(NewDesignReview.of(draft, call.language(), () -> false));
 		review.remarks().stream().filter(r -> r.severity() != Severity.INFO || found.remarks().contains(r)).forEach(r -> print(r, streams));
 		for (String key : given.keySet()) {
 			if (draft.question(key).isEmpty() && !key.equals(Identities.SEED)) {
@@ -148,7 +131,7 @@ final class New implements Verb {
 
 	private Map<String, String> answers(Arguments arguments) throws UsageException {
 		Map<String, String> answers = new LinkedHashMap<>();
-		stack.get().ifPresent(s -> answers.put("stack", s.toString()));
+		arguments.stack().ifPresent(s -> answers.put("stack", s.toString()));
 		for (String operand : arguments.operands()) {
 			int equals = operand.indexOf('=');
 			String key = equals < 0 ? "template" : operand.substring(0, equals);

@@ -22,7 +22,7 @@ import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.model.text.WordList;
 
 /** Lists what runs where, and carries out an operator's actions. */
-final class OperateCommand implements Verb {
+final class OperateCommand extends Verb {
 	private static final String YES = "--yes";
 	private static final String DRY_RUN = "--dry-run";
 	private static final String DISCARD = "--discard";
@@ -36,18 +36,12 @@ final class OperateCommand implements Verb {
 	private static final String NODE_IS_OFF = "--node-is-off";
 	private static final String OUTPUT = "-o";
 
-	@Override
-	public String name() {
-		return "operate";
+	OperateCommand() {
+		super("operate", "list, move and restart services; update, stop, start and fence nodes");
 	}
 
 	@Override
-	public String purpose() {
-		return "list, move and restart services; update, stop, start and fence nodes";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|ssh://HOST [ACTION] [--dry-run] [--yes] [--allow-outage] [--json]")
 				.operand(Choices.FILE).operand(Choices.oneOf())
 				.sequel("maintenance", "on off").sequel("read-only", "on off")
@@ -114,7 +108,7 @@ final class OperateCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		if (call.operands().isEmpty()) {
 			throw call.usageError("specify a file, or ssh://HOST");
 		}

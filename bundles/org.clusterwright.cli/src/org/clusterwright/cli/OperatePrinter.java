@@ -1,7 +1,6 @@
 package org.clusterwright.cli;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.drill.DrillOutcome;
@@ -20,6 +18,7 @@ import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceRow;
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.status.PlannedCluster;
 
 /** What operate prints, as text and as JSON. */
@@ -70,14 +69,14 @@ final class OperatePrinter {
 		json.addProperty("action", plan.request().kind().word());
 		json.addProperty("title", plan.request().title());
 		json.add("facts", tree(plan.facts()));
-		json.add("steps", array(plan.steps(), step -> {
+		json.add("steps", JsonArrays.of(plan.steps(), step -> {
 			JsonObject object = new JsonObject();
 			object.addProperty("node", step.node());
 			object.add("commands", tree(step.commands()));
 			return object;
 		}));
 		json.add("effects", tree(plan.effects()));
-		json.add("changes", array(plan.changes(), OperatePrinter::change));
+		json.add("changes", JsonArrays.of(plan.changes(), OperatePrinter::change));
 		json.add("cautions", tree(plan.warnings()));
 		json.add("obstacles", tree(plan.obstacles()));
 		session.addRefusals(plan.refusals());
@@ -138,7 +137,7 @@ final class OperatePrinter {
 		json.addProperty("quorum", list.hasQuorum());
 		json.addProperty("maintenance", list.isInMaintenance());
 		json.addProperty("fencing", list.hasFencing());
-		json.add("nodes", array(list.nodes(), node -> {
+		json.add("nodes", JsonArrays.of(list.nodes(), node -> {
 			JsonObject object = new JsonObject();
 			object.addProperty("name", node.name());
 			object.addProperty("state", node.state());
@@ -146,7 +145,7 @@ final class OperatePrinter {
 			object.addProperty("maintenance", node.isInMaintenance());
 			return object;
 		}));
-		json.add("resources", array(list.resources(), resource -> resource(list, resource)));
+		json.add("resources", JsonArrays.of(list.resources(), resource -> resource(list, resource)));
 	}
 
 	private static JsonObject resource(ResourceList list, ResourceList.Resource resource) {
@@ -162,7 +161,7 @@ final class OperatePrinter {
 		object.addProperty("fenceDevice", resource.is(Mark.FENCE_DEVICE));
 		object.add("constraints", tree(resource.constraints().stream().map(ResourceList.Constraint::id).toList()));
 		object.add("failures", tree(list.failuresOf(resource).stream().map(ResourceList.Failure::text).toList()));
-		object.add("members", array(resource.members(), member -> resource(list, member)));
+		object.add("members", JsonArrays.of(resource.members(), member -> resource(list, member)));
 		return object;
 	}
 
@@ -179,11 +178,5 @@ final class OperatePrinter {
 
 	private static JsonElement tree(List<String> texts) {
 		return new Gson().toJsonTree(texts);
-	}
-
-	private static <T> JsonArray array(List<T> items, Function<T, JsonObject> write) {
-		JsonArray array = new JsonArray();
-		items.stream().map(write).forEach(array::add);
-		return array;
 	}
 }

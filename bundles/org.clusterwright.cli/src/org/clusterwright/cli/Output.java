@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A stream of text in UTF-8, whatever the locale. After the first failure it swallows what comes, so that a closed pipe ends nothing half way. */
-final class Output {
+final class Output extends OutputStream {
 	private final OutputStream stream;
 	private IOException failure;
 
@@ -23,11 +23,18 @@ final class Output {
 		write(text.getBytes(StandardCharsets.UTF_8));
 	}
 
-	void write(byte[] bytes) {
+	@Override
+	public void write(int one) {
+		write(new byte[] { (byte) one });
+	}
+
+	@Override
+	public void write(byte[] bytes) {
 		write(bytes, 0, bytes.length);
 	}
 
-	void write(byte[] bytes, int from, int length) {
+	@Override
+	public void write(byte[] bytes, int from, int length) {
 		if (failure != null) {
 			return;
 		}
@@ -38,7 +45,8 @@ final class Output {
 		}
 	}
 
-	void flush() {
+	@Override
+	public void flush() {
 		if (failure != null) {
 			return;
 		}

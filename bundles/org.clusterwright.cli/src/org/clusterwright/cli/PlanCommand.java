@@ -13,19 +13,13 @@ import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.core.files.FileReplacement;
 
 /** Says what an apply would do. */
-final class PlanCommand implements Verb {
-	@Override
-	public String name() {
-		return "plan";
+final class PlanCommand extends Verb {
+	PlanCommand() {
+		super("plan", "list the steps that would make the running cluster match the design");
 	}
 
 	@Override
-	public String purpose() {
-		return "list the steps that would make the running cluster match the design";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [-o PLAN] [--secrets F] [--diff] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Compares the design with the nodes, and changes nothing. It lists each change with its old and "
@@ -45,7 +39,7 @@ final class PlanCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		return ChangeSession.run(call, session -> {
 			Optional<Path> output = output(session);
 			return show(session, session.changes().plan(session.design(), session.secrets(), 0), output);

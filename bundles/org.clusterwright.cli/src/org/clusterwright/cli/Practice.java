@@ -20,28 +20,16 @@ import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.remote.local.LocalMachine;
 
 /** Boots a design on this machine, and breaks it. */
-final class Practice implements Verb {
+final class Practice extends Verb {
 	private static final String ACTIONS = "up, status, crash, unplug, cut, fail, heal, wait or down";
 	private static final Duration WAIT = Duration.ofMinutes(3);
 
-	private final Supplier<ClusterLanguage> language;
-
-	Practice(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Practice() {
+		super("practice", "boot the design as a live cluster on this machine, and break it");
 	}
 
 	@Override
-	public String name() {
-		return "practice";
-	}
-
-	@Override
-	public String purpose() {
-		return "boot the design as a live cluster on this machine, and break it";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE up|status|crash NODE|unplug NODE|cut NODE NETWORK|fail PART|heal|wait|down")
 				.operand(Choices.DESIGN).operand(Choices.oneOf())
 				.text("Runs 1 to 4 nodes with real systemd, corosync, Pacemaker and fence agents, without root and "
@@ -69,7 +57,7 @@ final class Practice implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		List<String> operands = arguments.operands();
@@ -81,7 +69,7 @@ final class Practice implements Verb {
 		List<String> names = operands.subList(2, operands.size());
 		check(action, names, arguments.has("--json"));
 		if (action.equals("up")) {
-			return up(file, arguments.value("--since").orElse(file), streams);
+			return up(file, arguments.value("--since").orElse(file), call.language(), streams);
 		}
 		if (arguments.value("--since").isPresent()) {
 			throw new UsageException("--since is only for up");
@@ -90,7 +78,7 @@ final class Practice implements Verb {
 			streams.out().line(PracticeCluster.down(Path.of(file)) ? "The practice cluster is down." : "No practice cluster of " + file + " is running.");
 			return OK;
 		}
-		PracticeCluster cluster = attach(file, language);
+		PracticeCluster cluster = attach(file, call::language);
 		PracticePrinter printer = new PracticePrinter(cluster, file, streams);
 		switch (action) {
 			case "status" -> printer.status(arguments.has("--json"));
@@ -150,8 +138,8 @@ final class Practice implements Verb {
 		}
 	}
 
-	private int up(String file, String booted, Streams streams) throws IOException {
-		ParsedDesign design = DesignInput.read(booted, streams).validate(language.get());
+	private int up(String file, String booted, ClusterLanguage language, Streams streams) throws IOException {
+		ParsedDesign design = DesignInput.read(booted, streams).validate(language);
 		if (!design.isWhole()) {
 			streams.complain(booted + " has syntax errors or unknown names; run \"clusterwright validate\" for details");
 			return FINDINGS;

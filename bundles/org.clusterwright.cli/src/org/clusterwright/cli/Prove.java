@@ -12,13 +12,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.runbook.PlannedTest;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.prove.Comparison;
@@ -31,7 +29,7 @@ import org.clusterwright.prove.Subject;
 import org.clusterwright.prove.TestResult.Status;
 
 /** Runs the test plan of a design on practice clusters, and writes the report. */
-final class Prove implements Verb {
+final class Prove extends Verb {
 	private static final String IGNORE = "--ignore-errors";
 	private static final SequencedMap<String, List<String>> FORMATS = new LinkedHashMap<>();
 
@@ -40,26 +38,12 @@ final class Prove implements Verb {
 		FORMATS.put("md", List.of("md", "markdown", "txt"));
 	}
 
-	private final Supplier<ClusterLanguage> language;
-	private final Supplier<ClusterLanguage> asWritten;
-
-	Prove(Supplier<ClusterLanguage> language, Supplier<ClusterLanguage> asWritten) {
-		this.language = language;
-		this.asWritten = asWritten;
+	Prove() {
+		super("prove", "boot the design on this machine, run its test plan, and write a report");
 	}
 
 	@Override
-	public String name() {
-		return "prove";
-	}
-
-	@Override
-	public String purpose() {
-		return "boot the design on this machine, run its test plan, and write a report";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [-o REPORT.html] [--format html|md] [--only TEST...] [--compare OTHER] [--junit FILE] "
 				+ "[--json]")
 				.operand(Choices.DESIGN)
@@ -88,12 +72,12 @@ final class Prove implements Verb {
 	}
 
 	@Override
-	public Arguments parse(List<String> words) throws UsageException {
+	Arguments parse(List<String> words) throws UsageException {
 		return Arguments.parse(spread(words), syntax());
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		JunitFile junit = new JunitFile(arguments, streams);
@@ -101,18 +85,18 @@ final class Prove implements Verb {
 			if (arguments.operands().size() != 1) {
 				throw new UsageException("specify one design");
 			}
-			return run(arguments, junit, streams);
+			return run(call, arguments, junit, streams);
 		} catch (UsageException | IOException | RuntimeException e) {
 			junit.stopped(e instanceof IOException failure ? IoMessages.of(failure) : e instanceof UsageException ? e.getMessage() : e.toString());
 			throw e;
 		}
 	}
 
-	private int run(Arguments arguments, JunitFile junit, Streams streams) throws UsageException, IOException {
+	private int run(Invocation call, Arguments arguments, JunitFile junit, Streams streams) throws UsageException, IOException {
 		DesignInput source = DesignInput.read(arguments.operands().getFirst(), streams);
 		FindingReport findings = new FindingReport();
-		Optional<Subject> subject = subject(source, arguments, findings);
-		Optional<Baseline> baseline = baseline(arguments, findings, streams);
+		Optional<Subject> subject = subject(call, source, arguments, findings);
+		Optional<Baseline> baseline = baseline(call, arguments, findings, streams);
 		boolean refused = subject.isEmpty() || arguments.value("--compare").isPresent() && baseline.isEmpty();
 		if (refused) {
 			junit.refused(findings);
@@ -162,25 +146,25 @@ final class Prove implements Verb {
 	}
 
 	/** Absent if errors keep it from running. */
-	private Optional<Subject> subject(DesignInput source, Arguments arguments, FindingReport findings) throws IOException {
-		ParsedDesign design = source.validate(language.get());
+	private Optional<Subject> subject(Invocation call, DesignInput source, Arguments arguments, FindingReport findings) throws IOException {
+		ParsedDesign design = source.validate(call.language());
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		findings.add(source.name(), errors);
 		boolean runs = errors.isEmpty() || arguments.has(IGNORE) && design.isWhole() && errors.stream().allMatch(f -> f.code().isHazard());
-		return runs && design.root().isPresent() ? Optional.of(Subject.of(design, asWritten.get())) : Optional.empty();
+		return runs && design.root().isPresent() ? Optional.of(Subject.of(design, Invocation.languageAsWritten())) : Optional.empty();
 	}
 
 	/** What {@code --compare} names: results that were saved, or a design that has yet to be proven. */
 	private record Baseline(String name, Optional<Subject> design, List<Comparison.Row> saved) {
 	}
 
-	private Optional<Baseline> baseline(Arguments arguments, FindingReport findings, Streams streams) throws UsageException, IOException {
+	private Optional<Baseline> baseline(Invocation call, Arguments arguments, FindingReport findings, Streams streams) throws UsageException, IOException {
 		Optional<String> name = arguments.value("--compare");
 		if (name.isEmpty()) {
 			return Optional.empty();
 		}
 		if (!name.get().toLowerCase(Locale.ROOT).endsWith(".json")) {
-			return subject(DesignInput.read(name.get(), streams), arguments, findings).map(design -> new Baseline(name.get(), Optional.of(design), List.of()));
+			return subject(call, DesignInput.read(name.get(), streams), arguments, findings).map(design -> new Baseline(name.get(), Optional.of(design), List.of()));
 		}
 		List<Comparison.Row> saved = ProofJson.read(new String(Files.readAllBytes(Path.of(name.get())), StandardCharsets.UTF_8))
 				.orElseThrow(() -> new UsageException(name.get() + " is not the output of \"clusterwright prove --json\""));

@@ -13,21 +13,15 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 
 /** Applies an earlier design. */
-final class RollbackCommand implements Verb {
+final class RollbackCommand extends Verb {
 	private static final String TO = "--to";
 
-	@Override
-	public String name() {
-		return "rollback";
+	RollbackCommand() {
+		super("rollback", "take the cluster back to a design from its history");
 	}
 
 	@Override
-	public String purpose() {
-		return "take the cluster back to a design from its history";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--to N] [-o PLAN] [--yes] [--allow-outage] [--destroy-data] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Plans toward an earlier design and applies that, as apply does. FILE only says where the nodes "
@@ -38,7 +32,7 @@ final class RollbackCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		Optional<Integer> named = HistoryCommand.number(call, TO);
 		return ChangeSession.run(call, session -> {
 			Optional<Path> output = PlanCommand.output(session);

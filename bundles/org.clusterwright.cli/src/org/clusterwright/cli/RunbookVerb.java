@@ -7,16 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.Supplier;
 import org.clusterwright.apply.offline.ChangeProcedure;
 import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.output.plan.Plan;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.effective.EffectiveCluster;
 
 /** Writes the runbook or the test plan of a design. */
-final class RunbookVerb implements Verb {
+final class RunbookVerb extends Verb {
 	private static final SequencedMap<String, List<String>> FORMATS = new LinkedHashMap<>();
 
 	static {
@@ -24,24 +22,12 @@ final class RunbookVerb implements Verb {
 		FORMATS.put("html", List.of("html", "htm"));
 	}
 
-	private final Supplier<ClusterLanguage> language;
-
-	RunbookVerb(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	RunbookVerb() {
+		super("runbook", "write the runbook or the test plan");
 	}
 
 	@Override
-	public String name() {
-		return "runbook";
-	}
-
-	@Override
-	public String purpose() {
-		return "write the runbook or the test plan";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--test-plan | --since OLD] [--format html|md] [-o FILE]")
 				.operand(Choices.DESIGN)
 				.text("Prints the runbook of a design, or writes it to a file. It contains no passwords.")
@@ -56,7 +42,7 @@ final class RunbookVerb implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.has("--test-plan") && arguments.value(EarlierDesign.OPTION).isPresent()) {
@@ -68,14 +54,14 @@ final class RunbookVerb implements Verb {
 		Optional<Path> file = arguments.file();
 		String format = arguments.format(FORMATS);
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
-		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, language.get())
-				: PlannedDesign.of(source, language.get(), true);
+		PlannedDesign planned = EarlierDesign.isGiven(arguments) ? PlannedDesign.forChange(source, call.language())
+				: PlannedDesign.of(source, call.language(), true);
 		Optional<Plan> plan = planned.planOrErrors(source, streams);
 		if (plan.isEmpty()) {
 			return FINDINGS;
 		}
 		EffectiveCluster cluster = planned.cluster();
-		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), language.get(), streams);
+		Optional<ChangeProcedure> change = EarlierDesign.procedure(arguments, planned.design(), call.language(), streams);
 		if (change.filter(procedure -> !procedure.obstacles().isEmpty()).isPresent()) {
 			return FINDINGS;
 		}

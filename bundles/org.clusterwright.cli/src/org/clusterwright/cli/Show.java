@@ -3,32 +3,18 @@ package org.clusterwright.cli;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.core.output.plan.Plan;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.NativeFile;
 
 /** Prints one native file; secrets stay placeholders. */
-final class Show implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Show(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Show extends Verb {
+	Show() {
+		super("show", "print one generated file");
 	}
 
 	@Override
-	public String name() {
-		return "show";
-	}
-
-	@Override
-	public String purpose() {
-		return "print one generated file";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [--node N] [PATH]")
 				.operand(Choices.DESIGN)
 				.text("PATH is the path on the node, such as /etc/hosts. Without PATH, lists the files of each node.")
@@ -37,7 +23,7 @@ final class Show implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().isEmpty() || arguments.operands().size() > 2) {
@@ -45,7 +31,7 @@ final class Show implements Verb {
 		}
 		DesignInput source = DesignInput.read(arguments.operands().get(0), streams);
 		// Looking at the files of a dangerous design harms nothing, and the exit code still tells.
-		PlannedDesign planned = PlannedDesign.of(source, language.get(), true);
+		PlannedDesign planned = PlannedDesign.of(source, call.language(), true);
 		Optional<Plan> plan = planned.plan(arguments.value("--node"));
 		int exit = planned.design().hasErrors() ? FINDINGS : OK;
 		if (plan.isEmpty() || exit != OK) {

@@ -5,37 +5,23 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshProcess;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** A shell or a command on a node. */
-final class Ssh implements Verb {
+final class Ssh extends Verb {
 	/** What ssh says when not the command failed but the way to it. */
 	private static final int NOT_CONNECTED = 255;
 
-	private final Supplier<ClusterLanguage> language;
-
-	Ssh(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	Ssh() {
+		super("ssh", "open a shell or run a command on a node of a design");
 	}
 
 	@Override
-	public String name() {
-		return "ssh";
-	}
-
-	@Override
-	public String purpose() {
-		return "open a shell or run a command on a node of a design";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("[--practice] [--user U] [--network N] [--el6] FILE NODE [COMMAND...]")
 				.operand(Choices.DESIGN)
 				.text("The exit code is that of the command, or 255 if the node cannot be reached. In a shell, type "
@@ -45,7 +31,7 @@ final class Ssh implements Verb {
 	}
 
 	@Override
-	public Arguments parse(List<String> words) throws UsageException {
+	Arguments parse(List<String> words) throws UsageException {
 		Syntax syntax = syntax();
 		int command = command(words, syntax);
 		if (command < words.size() && words.get(command).equals("--practice")) {
@@ -62,13 +48,13 @@ final class Ssh implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().size() < 2) {
 			throw new UsageException("specify a design and one of its nodes");
 		}
-		List<SshHost> hosts = NodeLogin.hosts(arguments.operands().get(0), arguments, language.get(), streams);
+		List<SshHost> hosts = NodeLogin.hosts(arguments.operands().get(0), arguments, call.language(), streams);
 		String node = arguments.operands().get(1);
 		SshHost host = hosts.stream().filter(h -> h.name().equals(node)).findFirst()
 				.orElseThrow(() -> new UsageException("there is no node " + node + "; the nodes are " + String.join(", ", hosts.stream().map(SshHost::name).toList())));

@@ -1,34 +1,20 @@
 package org.clusterwright.cli;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.FailoverOutlook.Reply;
 import org.clusterwright.status.live.Place;
 
 /** Says how the running cluster of a design is. */
-final class Status implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Status(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Status extends Verb {
+	Status() {
+		super("status", "tell whether the services would fail over, and what is wrong; needs no design");
 	}
 
 	@Override
-	public String name() {
-		return "status";
-	}
-
-	@Override
-	public String purpose() {
-		return "tell whether the services would fail over, and what is wrong; needs no design";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|ssh://HOST... [--watch] [--json]")
 				.operands(Choices.FILE)
 				.text("Queries all nodes of a design over SSH: membership and quorum, services and guests, DRBD, "
@@ -53,7 +39,7 @@ final class Status implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.operands().isEmpty() || arguments.has("--watch") && arguments.operands().size() > 1) {
@@ -64,7 +50,7 @@ final class Status implements Verb {
 		}
 		LocalTerminal terminal = new LocalTerminal(streams);
 		if (arguments.operands().size() > 1) {
-			return new StatusOverview(arguments, language.get(), streams, terminal).run();
+			return new StatusOverview(arguments, call.language(), streams, terminal).run();
 		}
 		String operand = arguments.operands().getFirst();
 		FirstTable table = new FirstTable(streams.out(), terminal);
@@ -72,7 +58,7 @@ final class Status implements Verb {
 		if (!Boolean.getBoolean("clusterwright.screen") || arguments.has("--json")) {
 			table.cancel();
 		}
-		try (StatusReading reading = StatusReading.of(operand, arguments, language, streams, terminal, table::ask);
+		try (StatusReading reading = StatusReading.of(operand, arguments, call::language, streams, terminal, table::ask);
 				DriftCheck drift = new DriftCheck(reading.running.design().language(), reading.running.design().text(),
 						arguments.has("--practice") ? Place.PRACTICE : Place.SITE, reading.running.nodes())) {
 			RunningNodes running = reading.running;

@@ -22,23 +22,17 @@ import org.clusterwright.status.live.Place;
 import org.clusterwright.status.logs.LogMoment;
 
 /** Writes one HTML page for a support case. */
-final class SupportCommand implements Verb {
+final class SupportCommand extends Verb {
 	private static final String OUTPUT = "-o";
 	private static final String SINCE = "--since";
 	private static final String UNTIL = "--until";
 
-	@Override
-	public String name() {
-		return "support";
+	SupportCommand() {
+		super("support", "write one HTML page for a support case, with passwords masked");
 	}
 
 	@Override
-	public String purpose() {
-		return "write one HTML page for a support case, with passwords masked";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("[FILE|ssh://HOST] [SOURCE...] -o PAGE [--since TIME] [--until TIME] [--own-files] [--json]")
 				.operands(Choices.FILE)
 				.text("The page has the verdicts and the timeline of \"logs --events\", the status, the drift, the "
@@ -59,7 +53,7 @@ final class SupportCommand implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws IOException {
+	int run(Invocation call) throws IOException {
 		List<String> designs = call.operands().stream()
 				.filter(o -> o.endsWith(".cluster") || o.equals("-") || SshSource.isRemote(o)).toList();
 		List<Path> sources = call.operands().stream().filter(o -> !designs.contains(o)).map(ImportSources::path)

@@ -5,36 +5,22 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterwright.core.document.SarifLog;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.output.compare.SiteConflicts;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.text.VisibleText;
 
 /** Says what is wrong with designs. */
-final class Validate implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Validate(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Validate extends Verb {
+	Validate() {
+		super("validate", "check designs for problems");
 	}
 
 	@Override
-	public String name() {
-		return "validate";
-	}
-
-	@Override
-	public String purpose() {
-		return "check designs for problems";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE... [--apart] [--json | --sarif]")
 				.operands(Choices.DESIGN)
 				.text("Prints one line per problem: FILE:LINE:COLUMN: SEVERITY CODE MESSAGE")
@@ -49,7 +35,7 @@ final class Validate implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		if (arguments.has("--json") && arguments.has("--sarif")) {
@@ -63,7 +49,7 @@ final class Validate implements Verb {
 		Map<String, ParsedDesign> designs = new LinkedHashMap<>();
 		for (String file : arguments.operands()) {
 			try {
-				designs.put(file, RunningNodes.input(file, arguments, language, streams).validate(language.get()));
+				designs.put(file, RunningNodes.input(file, arguments, call::language, streams).validate(call.language()));
 			} catch (IOException e) {
 				streams.complain(IoMessages.of(e));
 				unread = true;

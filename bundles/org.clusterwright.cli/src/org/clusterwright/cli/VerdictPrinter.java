@@ -3,9 +3,9 @@ package org.clusterwright.cli;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.status.incidents.Diagnosis;
 import org.clusterwright.status.incidents.IncidentVerdict;
 import org.clusterwright.status.incidents.Move;
@@ -102,8 +102,8 @@ final class VerdictPrinter {
 			object.addProperty("time", LogMoment.iso(verdict.time()));
 			object.addProperty("cause", verdict.cause());
 			object.addProperty("advice", verdict.advice());
-			object.add("lines", array(verdict.lines()));
-			object.add("settings", array(verdict.settings()));
+			object.add("lines", JsonArrays.of(verdict.lines()));
+			object.add("settings", JsonArrays.of(verdict.settings()));
 			object.addProperty("certainty", verdict.certainty().word());
 			object.addProperty("over", verdict.isOver());
 			object.addProperty("outcome", verdict.outcome());
@@ -117,7 +117,7 @@ final class VerdictPrinter {
 			object.addProperty("severity", group.severity().name().toLowerCase(Locale.ROOT));
 			object.addProperty("time", LogMoment.iso(group.time()));
 			object.addProperty("count", group.count());
-			object.add("hosts", array(group.hosts()));
+			object.add("hosts", JsonArrays.of(group.hosts()));
 			objects.add(object);
 		}
 		return objects;
@@ -125,15 +125,15 @@ final class VerdictPrinter {
 
 	static JsonObject json(Diagnosis diagnosis) {
 		JsonObject object = new JsonObject();
-		object.add("standing", array(diagnosis.standing()));
-		object.add("down", array(diagnosis.down()));
-		object.add("stopped", array(diagnosis.stopped()));
+		object.add("standing", JsonArrays.of(diagnosis.standing()));
+		object.add("down", JsonArrays.of(diagnosis.down()));
+		object.add("stopped", JsonArrays.of(diagnosis.stopped()));
 		JsonObject nodes = new JsonObject();
 		diagnosis.nodes().forEach((node, state) -> nodes.addProperty(node, state.name().toLowerCase(Locale.ROOT)));
 		object.add("nodes", nodes);
 		object.addProperty("unreadStatusLines", diagnosis.gaps().unreadLines());
 		object.addProperty("unlistedInstances", diagnosis.gaps().unlistedInstances());
-		object.add("unusual", array(diagnosis.unusual().stream().map(IncidentVerdict.Quote::text).toList()));
+		object.add("unusual", JsonArrays.of(diagnosis.unusual().stream().map(IncidentVerdict.Quote::text).toList()));
 		JsonArray moves = new JsonArray();
 		diagnosis.moves().forEach(move -> moves.add(json(move)));
 		object.add("moves", moves);
@@ -143,17 +143,11 @@ final class VerdictPrinter {
 	private static JsonObject json(Move move) {
 		JsonObject object = new JsonObject();
 		object.addProperty("time", LogMoment.iso(move.time()));
-		object.add("resources", array(move.resources()));
+		object.add("resources", JsonArrays.of(move.resources()));
 		object.addProperty("from", move.from());
 		object.addProperty("to", move.to());
 		move.seconds().ifPresent(seconds -> object.addProperty("seconds", seconds));
 		object.addProperty("says", move.what());
 		return object;
-	}
-
-	private static JsonArray array(Collection<String> texts) {
-		JsonArray array = new JsonArray();
-		texts.forEach(array::add);
-		return array;
 	}
 }

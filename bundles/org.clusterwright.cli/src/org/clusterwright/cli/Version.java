@@ -8,25 +8,18 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 
 /** Says which Clusterwright this is. */
-final class Version implements Verb {
-
-	@Override
-	public String name() {
-		return "version";
+final class Version extends Verb {
+	Version() {
+		super("version", "print the version");
 	}
 
 	@Override
-	public String purpose() {
-		return "print the version";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("");
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		if (!call.arguments().operands().isEmpty()) {
 			throw new UsageException("version takes no arguments");

@@ -13,6 +13,7 @@ import org.clusterwright.core.diagram.whatif.Cells;
 import org.clusterwright.core.diagram.whatif.Matrix;
 import org.clusterwright.core.diagram.whatif.PredictionJson;
 import org.clusterwright.core.diagram.whatif.Predictions;
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.NeverStarts;
@@ -118,7 +119,7 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 		for (NeverStarts.Stopped stopped : NeverStarts.stopped(cluster)) {
 			JsonObject object = new JsonObject();
 			object.addProperty("name", stopped.name());
-			object.add("resources", PredictionJson.texts(stopped.resources()));
+			object.add("resources", JsonArrays.of(stopped.resources()));
 			object.addProperty("reason", stopped.reason());
 			object.addProperty("advice", stopped.advice());
 			array.add(object);
@@ -179,7 +180,7 @@ record WhatIfPrinter(Output out, boolean json, Matrix.Progress progress) {
 
 	private void print(String key, JsonElement value, List<String> gaps, JsonObject root) {
 		root.add(key, value);
-		root.add("gaps", PredictionJson.texts(gaps));
+		root.add("gaps", JsonArrays.of(gaps));
 		new GsonBuilder().setPrettyPrinting().serializeNulls().disableHtmlEscaping().create().toJson(root).lines().forEach(out::line);
 	}
 

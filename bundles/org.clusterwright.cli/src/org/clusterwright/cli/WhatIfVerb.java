@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.clusterwright.core.diagram.whatif.Matrix;
 import org.clusterwright.core.diagram.whatif.Predictions;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.dsl.ide.ParsedDesign;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
@@ -20,31 +18,19 @@ import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Spelling;
 
 /** Predicts what happens when parts fail. */
-final class WhatIfVerb implements Verb {
+final class WhatIfVerb extends Verb {
 	private static final String PAIRS = "--pairs";
 	private static final String LIST = "--list";
 	private static final String COLD_START = "--cold-start";
 	private static final String MOVE = "--move";
 	private static final String JSON = "--json";
 
-	private final Supplier<ClusterLanguage> language;
-
-	WhatIfVerb(Supplier<ClusterLanguage> language) {
-		this.language = language;
+	WhatIfVerb() {
+		super("what-if", "predict what happens when a part fails, and how long it takes");
 	}
 
 	@Override
-	public String name() {
-		return "what-if";
-	}
-
-	@Override
-	public String purpose() {
-		return "predict what happens when a part fails, and how long it takes";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE [PART...] [--pairs] [--cold-start] [--move SERVICE] [--list] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Without parts, lists every single failure with its effect on quorum, fencing, DRBD and "
@@ -64,12 +50,12 @@ final class WhatIfVerb implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		check(arguments);
-		DesignInput source = RunningNodes.input(arguments.operands().getFirst(), arguments, language, streams);
-		ParsedDesign design = source.validate(language.get());
+		DesignInput source = RunningNodes.input(arguments.operands().getFirst(), arguments, call::language, streams);
+		ParsedDesign design = source.validate(call.language());
 		List<Finding> errors = design.findings().stream().filter(Finding::isError).toList();
 		FindingReport report = new FindingReport();
 		report.add(source.name(), errors);

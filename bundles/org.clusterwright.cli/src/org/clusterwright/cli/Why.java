@@ -8,12 +8,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import org.clusterwright.core.imports.ImportSources;
 import org.clusterwright.core.imports.SshSource;
-import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.model.values.Spelling;
@@ -29,25 +27,13 @@ import org.clusterwright.status.readers.ExplainedCib;
 import com.google.gson.stream.JsonWriter;
 
 /** Says why a resource is stopped, not promoted, or where it is. */
-final class Why implements Verb {
-	private final Supplier<ClusterLanguage> language;
-
-	Why(Supplier<ClusterLanguage> language) {
-		this.language = language;
+final class Why extends Verb {
+	Why() {
+		super("why", "say why a resource is stopped, not promoted, or on one node and not another");
 	}
 
 	@Override
-	public String name() {
-		return "why";
-	}
-
-	@Override
-	public String purpose() {
-		return "say why a resource is stopped, not promoted, or on one node and not another";
-	}
-
-	@Override
-	public Syntax syntax() {
+	Syntax syntax() {
 		return new Syntax("FILE|ssh://HOST|CIB RESOURCE [NODE] [--json]")
 				.operand(Choices.FILE)
 				.text("Follows a service or resource through its groups and constraints to the standby, ban, failure, "
@@ -61,7 +47,7 @@ final class Why implements Verb {
 	}
 
 	@Override
-	public int run(Invocation call) throws UsageException, IOException {
+	int run(Invocation call) throws UsageException, IOException {
 		Streams streams = call.streams();
 		Arguments arguments = call.arguments();
 		List<String> operands = arguments.operands();
@@ -78,7 +64,7 @@ final class Why implements Verb {
 					.filter(action -> !action.isEmpty()).map("clusterwright operate ssh://HOST "::concat),
 					arguments, streams);
 		}
-		try (StatusReading reading = StatusReading.of(source, arguments, language, streams,
+		try (StatusReading reading = StatusReading.of(source, arguments, call::language, streams,
 				new LocalTerminal(streams), _ -> { })) {
 			ClusterStatus status = reading.withCib();
 			Explainer cib = status.explainer().orElseThrow(() -> new IOException(WhyText.unanswered(status)));

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import org.clusterwright.model.findings.Lines;
+import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.text.Diff;
 
 /** What was done to a file, line by line: lines that stayed are found first, those between them are paired by what they are about. */
@@ -147,6 +149,15 @@ public sealed interface NativeDiff {
 			case Changed changed -> Optional.of(changed.after());
 			case Added added -> Optional.of(added.after());
 			case Removed removed -> Optional.empty();
+		};
+	}
+
+	/** Where it is in the edited text, without the blanks at its end. */
+	default Place place(Lines places) {
+		return switch (this) {
+			case Changed c -> places.place(c.after().offset(), c.after().source().stripTrailing().length());
+			case Added a -> places.place(a.after().offset(), a.after().source().stripTrailing().length());
+			case Removed r -> places.place(r.at(), 0);
 		};
 	}
 }

@@ -124,4 +124,9 @@ public sealed interface NativeFile {
 			return NativeSyntax.SHELL;
 		}
 	}
+
+	/** The path on the node of the file that it is, or edits. */
+	default String pathOnNode() {
+		return (this instanceof Patch patch ? patch.target() : path()).text();
+	}
 }

@@ -1,7 +1,6 @@
 package org.clusterwright.practice;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.files.Sha256;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * All that a practice cluster has on the host's disk: its scripts, keys and socket. The name starts with a hash of the design's path. It lies in the temporary directory,
@@ -68,12 +68,7 @@ record LabDirectory(Path path) {
 	}
 
 	static String resource(String name) throws IOException {
-		try (InputStream in = LabDirectory.class.getResourceAsStream(name)) {
-			if (in == null) {
-				throw new IllegalStateException("there is no script " + name);
-			}
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		}
+		return DataLines.text(LabDirectory.class, name);
 	}
 
 	Path socket() {

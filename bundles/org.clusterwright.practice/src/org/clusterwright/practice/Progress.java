@@ -3,10 +3,6 @@ package org.clusterwright.practice;
 /** Hears how far the start of a practice cluster has got. */
 @FunctionalInterface
 public interface Progress {
-	Progress NONE = (step, percent) -> {
-		// Nobody is watching.
-	};
-
 	/** {@code percent} is of the whole start, from 0 to 100, and never goes down. */
 	void report(String step, int percent);
 

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
+import org.clusterwright.model.text.DataLines;
+
 /**
  * A host's log as one stream that never ends: it goes on over rotations and lost connections, behind the byte that was read last. Nothing is installed on the host; {@code follow.sh} is
  * sent with the command.
  */
-public final class FollowedLog extends InputStream {
+public final class FollowedLog extends BlockInput {
 	private static final char MARK = 1;
 	private static final String CURSOR = "\"__CURSOR\":\"";
 	private static final int MOST_MARK = 200;
@@ -38,29 +40,10 @@ public final class FollowedLog extends InputStream {
 		default void found(SshHost host, boolean log) {
 			// Whoever shows the lines sees them.
 		}
-
-		Listener NOBODY = new Listener() {
-			@Override
-			public void lost(SshHost host, String reason, int seconds) {
-				// A link says so itself.
-			}
-
-			@Override
-			public void connected(SshHost host) {
-				// As above.
-			}
-
-			@Override
-			public void gap(SshHost host) {
-				// Nobody wants to know.
-			}
-		};
 	}
 
-	/** Over which others run too; null where the log has a connection of its own. */
 	private final HostLink link;
 	private final SshHost host;
-	private final SshQuestions questions;
 	private final List<String> files;
 	private final Listener listener;
 	/** Stands in the marks of {@code follow.sh}: no line of a log can pretend to be one. */
@@ -71,7 +54,6 @@ public final class FollowedLog extends InputStream {
 	private long inode;
 	private final long lines;
 	private long offset;
-	private SshConnection connection;
 	private volatile InputStream text;
 	private boolean connected;
 	/** What the listener was told of this connection; null for nothing yet. */
@@ -84,38 +66,20 @@ public final class FollowedLog extends InputStream {
 	private boolean closed;
 
 	/**
-	 * @param files the first that is there is followed
-	 * @param lines how many of its last lines come first; negative for all
+	 * Over a link, which is made when it is off and waited for when it is lost. The log ends when the link is disconnected.
+	 *
+	 * @param files    the first that is there is followed
+	 * @param lines    how many of its last lines come first; negative for all
+	 * @param listener is told the host that the link has gone to so far, or null
 	 */
-	public FollowedLog(SshHost host, SshQuestions questions, List<String> files, int lines, Listener listener) {
-		this(null, host, questions, files, lines, listener);
-	}
-
-	/** Over a link, which is made when it is off and waited for when it is lost. The log ends when the link is disconnected. */
-	public FollowedLog(HostLink link, List<String> files, int lines) {
-		this(link, files, lines, Listener.NOBODY);
-	}
-
-	/** @param listener is told the host that the link has gone to so far, or null */
 	public FollowedLog(HostLink link, List<String> files, int lines, Listener listener) {
-		this(link, link.host().orElse(null), SshQuestions.NOBODY, files, lines, listener);
-	}
-
-	private FollowedLog(HostLink link, SshHost host, SshQuestions questions, List<String> files, int lines, Listener listener) {
 		this.link = link;
-		this.host = host;
-		this.questions = questions;
+		this.host = link.host().orElse(null);
 		this.files = List.copyOf(files);
 		this.listener = listener;
 		this.inode = lines < 0 ? -1 : 0;
 		this.offset = Math.max(lines, 0);
 		this.lines = offset;
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 	}
 
 	/** Waits for text; -1 when the stream was closed. */
@@ -239,7 +203,7 @@ public final class FollowedLog extends InputStream {
 				reason = "the connection was lost";
 			} catch (IOException e) {
 				// Whoever could never log in will not be able to by trying again.
-				if ((!connected || link != null && link.state() instanceof LinkState.Failed) && !isClosed()) {
+				if ((!connected || link.state() instanceof LinkState.Failed) && !isClosed()) {
 					throw e;
 				}
 				reason = e.getMessage();
@@ -259,25 +223,19 @@ public final class FollowedLog extends InputStream {
 	}
 
 	private boolean isUnwanted() {
-		return isClosed() || link != null && link.state() instanceof LinkState.Off;
+		return isClosed() || link.state() instanceof LinkState.Off;
 	}
 
 	private void connect() throws IOException {
-		SshConnection made = link == null ? new SshConnection(host, questions) : link.awaitConnection();
-		synchronized (this) {
-			connection = link == null ? made : null;
-			if (closed) {
-				throw new IOException("cancelled");
-			}
-		}
-		if (link == null) {
-			made.connect();
+		SshConnection made = link.awaitConnection();
+		if (isClosed()) {
+			throw new IOException("cancelled");
 		}
 		List<String> words = new ArrayList<>(List.of("follow", word, String.valueOf(inode),
 				String.valueOf(journal && cursor.isEmpty() ? lines : offset), cursor));
 		words.addAll(files);
 		// A log may be quiet for hours.
-		text = made.readAsRoot(script(), words, Duration.ZERO);
+		text = made.readAsRoot(DataLines.text(FollowedLog.class, "follow.sh"), words, Duration.ZERO);
 		if (entry.size() > 0) {
 			// The half that came before the connection was lost ends here; the whole one follows.
 			entry.reset();
@@ -286,12 +244,6 @@ public final class FollowedLog extends InputStream {
 		connected = true;
 		found = null;
 		listener.connected(host);
-	}
-
-	private static String script() throws IOException {
-		try (InputStream in = FollowedLog.class.getResourceAsStream("follow.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		}
 	}
 
 	private void compact() {
@@ -326,9 +278,7 @@ public final class FollowedLog extends InputStream {
 	}
 
 	private synchronized void closeConnection() throws IOException {
-		if (connection != null) {
-			connection.close();
-		} else if (text != null) {
+		if (text != null) {
 			text.close();
 		}
 	}

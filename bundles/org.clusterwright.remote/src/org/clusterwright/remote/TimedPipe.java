@@ -1,14 +1,13 @@
 package org.clusterwright.remote;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 
 /** Passes bytes from one thread to another. Reading times out as it does on a socket; the JDK's pipe cannot. */
-final class TimedPipe extends InputStream {
+final class TimedPipe extends BlockInput {
 	private final byte[] buffer = new byte[1 << 18];
 	private int start;
 	private int size;
@@ -55,12 +54,6 @@ final class TimedPipe extends InputStream {
 			done += count;
 			notifyAll();
 		}
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 	}
 
 	@Override

@@ -86,7 +86,7 @@ final class ApplyJudge {
 					"The " + noun() + " may be rebooting it. " + j.look(), j.actions());
 		}
 		return !explains(j) ? j
-				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(), look())
+				: new Judgement(j.concern(), j.thing(), j.name(), j.node(), j.says(), j.means(), look(), List.of())
 						.advising(actions(apply));
 	}
 

@@ -12,9 +12,6 @@ public record BondState(String name, boolean up, Optional<String> active, List<L
 	 * @param waiting  it has a link again, and the bond takes it back after its up delay
 	 */
 	public record Link(String name, boolean up, long failures, String mac, boolean waiting) {
-		public Link(String name, boolean up, long failures, String mac) {
-			this(name, up, failures, mac, false);
-		}
 	}
 
 	public BondState {
@@ -33,7 +30,7 @@ public record BondState(String name, boolean up, Optional<String> active, List<L
 			switch (colon < 0 ? "" : line.substring(0, colon).strip()) {
 				case "Currently Active Slave" -> active = Optional.of(value).filter(v -> !v.equals("None"));
 				case "Up Delay (ms)" -> delays = !value.equals("0");
-				case "Slave Interface" -> links.add(new Link(value, false, 0, ""));
+				case "Slave Interface" -> links.add(new Link(value, false, 0, "", false));
 				case "MII Status" -> {
 					if (last == null) {
 						up = value.equals("up");

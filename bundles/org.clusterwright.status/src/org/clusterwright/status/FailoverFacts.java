@@ -21,7 +21,6 @@ import org.clusterwright.status.readers.VoteCount;
 
 /** What a node has said that bears on failover. Only this package reads it. */
 public final class FailoverFacts {
-	static final FailoverFacts NONE = new FailoverFacts(Map.of(), Optional.empty());
 
 	final Optional<MonitorReport> monitor;
 	final Optional<VoteCount> votes;

@@ -63,11 +63,7 @@ final class FailoverReasons {
 
 	/** "a, b and c", or the first few and how many more there are. */
 	static String some(List<String> names) {
-		List<String> named = new ArrayList<>(names.stream().limit(MOST_NAMED).toList());
-		if (names.size() > MOST_NAMED) {
-			named.add(names.size() - MOST_NAMED + " more");
-		}
-		return WordList.of(named);
+		return WordList.some(names, MOST_NAMED);
 	}
 
 	FailoverOutlook outlook(List<String> members, ActionAdvice advice) {

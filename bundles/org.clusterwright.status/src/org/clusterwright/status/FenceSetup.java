@@ -1,13 +1,10 @@
 package org.clusterwright.status;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 import org.clusterwright.formats.cib.StoredCib;
 import org.clusterwright.model.constraints.ResourceGraph;
-import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.placement.FenceUsers;
 import org.clusterwright.model.sbd.SbdReliance;
 import org.clusterwright.model.sbd.SbdState;
@@ -30,16 +27,8 @@ record FenceSetup(ResourceGraph cib, FenceUsers users) {
 	/** A practice cluster only simulates SBD. */
 	List<SbdState.Fault> sbdFaults(ClusterStatus status, String node) {
 		return status.node(node).filter(known -> known.answers() && !status.isPractice())
-				.flatMap(known -> known.facts().failover().sbd).map(sbd -> sbd.faults(reliance())).orElse(List.of());
-	}
-
-	private SbdReliance reliance() {
-		Map<String, String> properties = new HashMap<>();
-		for (String name : List.of(SbdReliance.FENCE_TIMEOUT, SbdReliance.WATCHDOG_WAIT)) {
-			cib.property(name).ifPresent(value -> properties.put(name, value.value()));
-		}
-		return SbdReliance.of(properties, cib.fencing().devices().stream()
-				.filter(device -> SbdReliance.isAgent(device.agent())).map(StonithDevice::parameters).toList());
+				.flatMap(known -> known.facts().failover().sbd).map(sbd -> sbd.faults(SbdReliance.of(cib)))
+				.orElse(List.of());
 	}
 
 	/** Whether a lost node is taken to have reset itself through sbd's watchdog. */

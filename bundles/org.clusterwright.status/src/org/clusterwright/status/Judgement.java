@@ -26,11 +26,6 @@ public record Judgement(Concern concern, Thing thing, String name, Optional<Stri
 		CLUSTER, NODE, REPLICA, BOND, LINK, SWITCH, SERVICE, MOUNT
 	}
 
-	public Judgement(Concern concern, Thing thing, String name, Optional<String> node, String says, String means,
-			String look) {
-		this(concern, thing, name, node, says, means, look, List.of());
-	}
-
 	/** With these actions after its advice. */
 	Judgement advising(List<AdvisedAction> advised) {
 		return new Judgement(concern, thing, name, node, says, means, AdvisedAction.appended(look, advised), advised);

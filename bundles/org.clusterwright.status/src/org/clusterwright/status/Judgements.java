@@ -27,7 +27,7 @@ final class Judgements {
 			named.put(words[i], VisibleText.of(words[i + 1]));
 		}
 		List<AdvisedAction> actions = advice.apply(concern, named);
-		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named, actions))
+		all.add(new Judgement(concern, thing, name, node, concern.says(named), concern.means(named), concern.look(named, actions), List.of())
 				.advising(actions));
 	}
 

@@ -2,9 +2,6 @@ package org.clusterwright.status;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +14,7 @@ import java.util.function.Supplier;
 
 import org.clusterwright.core.probes.PasswordScripts;
 import org.clusterwright.model.sbd.SbdState;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
@@ -70,12 +68,8 @@ public final class NodeWatch implements Closeable {
 	}
 
 	private static String script() {
-		try (InputStream in = NodeWatch.class.getResourceAsStream("probe.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("# NodeWatch defines sbd_state, replica_states, show_served and password_names.",
-					PasswordScripts.shell() + DatabaseReplica.FUNCTIONS + ServedRecord.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(NodeWatch.class, "probe.sh").replace("# NodeWatch defines sbd_state, replica_states, show_served and password_names.",
+				PasswordScripts.shell() + DatabaseReplica.FUNCTIONS + ServedRecord.FUNCTIONS + "sbd_state() {\n" + SbdState.POLL_COMMAND + "}");
 	}
 
 	/** The link says every few seconds that it is up, so a question that was ended on the node is asked again. */

@@ -74,11 +74,8 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 */
 	public record Replica(String name, List<Long> minors, List<String> nodes, String quorum, List<String> primitives) {
 
-		public Replica(String name, List<Long> minors, List<String> nodes, String quorum) {
-			this(name, minors, nodes, quorum, List.of());
-		}
 		public Replica(String name, List<Long> minors, List<String> nodes) {
-			this(name, minors, nodes, "off");
+			this(name, minors, nodes, "off", List.of());
 		}
 	}
 
@@ -90,9 +87,6 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 */
 	public record Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart, ServiceNeeds needs,
 			List<String> cloned) {
-		public Service(String name, List<String> resources, boolean guest, List<String> nodes, Optional<String> preferred, boolean autostart) {
-			this(name, resources, guest, nodes, preferred, autostart, ServiceNeeds.NONE, List.of());
-		}
 	}
 
 	public PlannedCluster {
@@ -114,7 +108,7 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 		}
 		for (EffectiveGuest guest : cluster.guests().all()) {
 			if (!services.containsKey(guest.name().value())) {
-				ordered.add(new Service(guest.name().value(), List.of(), true, names(guest.nodes()), guest.preferred().map(n -> n.value().name().value()), false));
+				ordered.add(new Service(guest.name().value(), List.of(), true, names(guest.nodes()), guest.preferred().map(n -> n.value().name().value()), false, ServiceNeeds.NONE, List.of()));
 			}
 		}
 		return new PlannedCluster(cluster.name().value(), cluster.stackName().value(), cluster.stack().programs().services(), cluster.version().value(), token(cluster),

@@ -30,14 +30,10 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 		nodes = List.copyOf(nodes);
 	}
 
-	public ServiceState(String name, Phase phase, String word, List<String> nodes) {
-		this(name, phase, word, nodes, "");
-	}
-
 	/** Pacemaker groups as one service, which is named after the first and runs only if all their members do. */
 	static Optional<ServiceState> ofGroups(List<String> groups, Collection<ServiceState> all) {
 		return all.stream().filter(s -> groups.contains(s.group)).reduce((a, b) -> a.phase == Phase.RUNNING ? b : a)
-				.map(s -> new ServiceState(groups.getFirst(), s.phase, s.word, s.nodes));
+				.map(s -> new ServiceState(groups.getFirst(), s.phase, s.word, s.nodes, ""));
 	}
 
 	/** The name without its kind: {@code vm1}. */
@@ -52,7 +48,7 @@ public record ServiceState(String name, Phase phase, String word, List<String> n
 
 	private static ServiceState rgmanager(Clustat.Group group) {
 		Phase phase = group.word().equals("started") ? Phase.RUNNING : group.word().equals("failed") ? Phase.FAILED : group.isChanging() ? Phase.MOVING : Phase.STOPPED;
-		return new ServiceState(group.id(), phase, group.word(), group.owner().filter(node -> phase != Phase.STOPPED).stream().toList());
+		return new ServiceState(group.id(), phase, group.word(), group.owner().filter(node -> phase != Phase.STOPPED).stream().toList(), "");
 	}
 
 	/** Instances of a clone are one. */

@@ -27,11 +27,6 @@ public record StatusCause(Severity severity, String code, String about, String s
 		boolean quotesNode) {
 	private static final int MOST_EFFECTS = 6;
 
-	public StatusCause(Severity severity, String code, String about, String says, String means, List<String> effects,
-			String look, Optional<String> command, String advice, List<AdvisedAction> actions) {
-		this(severity, code, about, says, means, effects, look, command, advice, actions, false);
-	}
-
 	/** @param look may end with the sentences of the actions */
 	static StatusCause alone(Severity severity, String code, String about, String says, String means, String look,
 			List<AdvisedAction> actions) {
@@ -42,7 +37,7 @@ public record StatusCause(Severity severity, String code, String about, String s
 		String text = own.map(first -> (AdvisedAction.appended(advice, actions.subList(1, actions.size())) + " "
 				+ first.lead() + ":").strip()).orElse(look);
 		return new StatusCause(severity, code, about, says, means, List.of(), text, own.map(AdvisedAction::command),
-				advice, actions);
+				advice, actions, false);
 	}
 
 	StatusCause quotingNode(boolean quotes) {

@@ -33,6 +33,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.PlannedCluster;
@@ -183,7 +184,7 @@ public record CibPush(String node, PredictedCluster forecast, UnaryOperator<CibE
 		try {
 			site.run(node, Scripts.WORK_DIRECTORY + file(live, "before") + file(next, "after") + "admin_epoch="
 					+ quote(live.get("admin_epoch")) + " epoch=" + quote(live.get("epoch")) + " conflict="
-					+ CONFLICT + "\n" + Scripts.resource(CibPush.class, "push.sh"));
+					+ CONFLICT + "\n" + DataLines.text(CibPush.class, "push.sh"));
 			return true;
 		} catch (CommandFailure failure) {
 			if (failure.exit() == CONFLICT) {

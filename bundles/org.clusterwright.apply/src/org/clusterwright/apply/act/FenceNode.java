@@ -16,7 +16,6 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.QuorumRemains;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.PredictedCluster;
@@ -27,6 +26,7 @@ import org.clusterwright.core.runbook.FenceCommand;
 import org.clusterwright.model.constraints.FencingProperties;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.status.readers.CrmMon;
 
@@ -147,7 +147,7 @@ public final class FenceNode {
 			step.add(new NodeScript(Risk.DATA, draft.members().stream()
 					.filter(other -> monitor.online().contains(draft.uname(other))).toList(),
 					"looking for DRBD resources that wait for this fencing",
-					"peer=" + quote(peer.get()) + "\n" + Scripts.resource(FenceNode.class, "resume-io.sh")))
+					"peer=" + quote(peer.get()) + "\n" + DataLines.text(FenceNode.class, "resume-io.sh")))
 					.note("Where DRBD has frozen its I/O for this fencing, that is resumed.");
 		}
 		step.run(Risk.NONE, speaker, CibPush.SETTLE);

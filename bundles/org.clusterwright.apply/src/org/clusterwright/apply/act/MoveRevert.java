@@ -89,7 +89,7 @@ final class MoveRevert {
 	FailedArrival reject(String id, String uname) {
 		CrmMon.Resource top = before.monitor().report().resources().stream()
 				.filter(resource -> resource.ids().contains(id)).findFirst().orElseThrow();
-		FailedArrival arrival = new FailedArrival(new CrmMon.Failure("", id, "start", uname, ""), top);
+		FailedArrival arrival = new FailedArrival(new CrmMon.Failure("", id, "start", uname, "", Map.of()), top);
 		rejected.add(arrival);
 		failed.putIfAbsent(List.of(id, uname), arrival);
 		return arrival;

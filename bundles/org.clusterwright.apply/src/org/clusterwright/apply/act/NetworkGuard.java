@@ -13,6 +13,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.walk.AddressMoves;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.values.Address;
 
 /** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
@@ -65,7 +66,7 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 					&& file.kind() == FileKind.NETWORK)
 					.map(FileChange::path).toList();
 			String script = "state=" + Scripts.STATE + " seconds=" + REVERT_AFTER.toSeconds() + "\nunit='" + UNIT_FILE
-					+ " " + WANTED + "'\nset -- " + Scripts.words(paths) + "\n" + Scripts.resource(NetworkGuard.class,
+					+ " " + WANTED + "'\nset -- " + Scripts.words(paths) + "\n" + DataLines.text(NetworkGuard.class,
 					"revert.sh");
 			String unit = "[Unit]\nDescription=Undo a network change that was not confirmed\nDefaultDependencies=no\n"
 					+ "After=local-fs.target\n[Service]\nExecStart=/bin/sh " + SCRIPT + "\n";

@@ -7,18 +7,18 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.guard.DrbdCopies;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.model.text.CibValues;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /** Starts the cluster without some of its nodes. Those may be running behind a broken link, with newer data. */
 public record OverrideQuorum(PredictedCluster forecast, List<String> nodes, List<String> absent) {
 	/** What a survey has to ask for it. */
-	public static final String QUESTION = Scripts.resource(OverrideQuorum.class, "disks.sh");
+	public static final String QUESTION = DataLines.text(OverrideQuorum.class, "disks.sh");
 	private static final String HAS_QUORUM = "corosync-quorumtool -s | grep -q '^Quorate: *Yes'";
 
 	public void add(StepBuilder step) {

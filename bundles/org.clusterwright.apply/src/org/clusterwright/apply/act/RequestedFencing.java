@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.LongWait;
@@ -22,12 +21,13 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /** Has the cluster fence an empty node. That counts only once this node has booted anew, and no other has. */
 record RequestedFencing(String name, String command, List<String> others, String otherUname) implements Action {
-	private static final String STAMP = Scripts.resource(RequestedFencing.class, "boot-stamp.sh");
-	private static final String REJOIN = Scripts.resource(RequestedFencing.class, "own-rejoin.sh");
+	private static final String STAMP = DataLines.text(RequestedFencing.class, "boot-stamp.sh");
+	private static final String REJOIN = DataLines.text(RequestedFencing.class, "own-rejoin.sh");
 	private static final Duration BOOT = Duration.ofMinutes(30);
 	/** A hypervisor or a watchdog may act a little after its agent has returned. */
 	private static final Duration EFFECT = Duration.ofMinutes(1);

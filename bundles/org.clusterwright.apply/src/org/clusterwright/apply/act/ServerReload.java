@@ -15,11 +15,12 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.text.DataLines;
 
 /** Reloads a server on each node where it still has its old files, and only a reload is needed. */
 public record ServerReload(List<String> nodes, CibResource resource, ReloadableServer server) implements Action {
 	private static final String FUNCTIONS = "state=" + Scripts.STATE + "\n" + PendingRestart.FUNCTIONS
-			+ Scripts.resource(ServerReload.class, "reload.sh");
+			+ DataLines.text(ServerReload.class, "reload.sh");
 
 	/**
 	 * Notes that a resource has the old version of a file, on those of the nodes where it runs. It must come after the

@@ -2,7 +2,7 @@ package org.clusterwright.apply.act;
 
 import java.util.Collection;
 
-import org.clusterwright.apply.nodes.Scripts;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 
 /**
@@ -12,7 +12,7 @@ import org.clusterwright.model.text.ShellQuote;
  * cluster-recheck-interval, which is 15 minutes. Our predictions include such transitions, so the wait starts them.
  */
 public final class Settling {
-	private static final String DEFINITION = Scripts.resource(Settling.class, "settle.sh");
+	private static final String DEFINITION = DataLines.text(Settling.class, "settle.sh");
 
 	private Settling() {
 	}

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * Runs commands that begin with a move or ban, and deletes its constraint however they end.
@@ -49,7 +49,7 @@ public record TemporaryConstraint(String node, List<String> commands, String id,
 
 	private String script(List<String> work) {
 		return "work() {\n" + String.join(" &&\n", work) + "\n}\nfinish() {\n" + commandLines().getLast() + "\n}\n"
-				+ Scripts.resource(TemporaryConstraint.class, "finish.sh");
+				+ DataLines.text(TemporaryConstraint.class, "finish.sh");
 	}
 
 	@Override

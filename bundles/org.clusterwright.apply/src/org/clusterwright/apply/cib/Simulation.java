@@ -17,6 +17,7 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.model.text.DataLines;
 
 /** Asks a node's own crm_simulate what the cluster would do with a CIB. */
 public final class Simulation {
@@ -54,7 +55,7 @@ public final class Simulation {
 		Sections sections = new Sections();
 		NodeShell.Result result = shells.query(node, sections.function() + Scripts.WORK_DIRECTORY
 				+ Scripts.print(cib.xml()) + " > \"$work/input\"\nset -- " + Scripts.words(List.of(events)) + "\n"
-				+ Scripts.resource(Simulation.class, "simulate.sh")
+				+ DataLines.text(Simulation.class, "simulate.sh")
 				+ "\nsection monitor\nCIB_file=$work/input " + ClusterMonitor.COMMAND + "\n");
 		Map<String, String> answers = sections.read(result.output());
 		Optional<CibElement> after = CibElement.parse(answers.getOrDefault("after", ""));

@@ -50,25 +50,9 @@ import org.clusterwright.status.live.Place;
 public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login, Place place,
 		Optional<Path> designFile, Optional<Path> folder) {
 
-	/** Without a collected folder. */
-	public ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login, Place place, Optional<Path> designFile) {
-		this(language, login, place, designFile, Optional.empty());
-	}
-
-	/** @param secrets new values by name; the others stay as the cluster has them */
-	public PlanReport plan(String text, Map<String, String> secrets) throws IOException {
-		return plan(text, secrets, 0);
-	}
-
 	/** @param rollback the number of the journal entry that the text is from, or 0 */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback) throws IOException {
-		return plan(text, secrets, rollback, List.of());
-	}
-
-	/** @param without nodes and fence devices that are down */
-	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without)
-			throws IOException {
-		return plan(text, secrets, rollback, without, List.of(), Set.of());
+		return plan(text, secrets, rollback, List.of(), List.of(), Set.of());
 	}
 
 	/** @param leftFiles the paths whose files the services may go on without */

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LiveCib;
+import org.clusterwright.model.text.WordList;
 
 /**
  * Where a cluster differs from its design, and what operators have set in it. No text in it holds a secret.
@@ -149,7 +150,7 @@ public record Drift(List<Item> items, List<String> unchecked) {
 	public String verdict() {
 		List<String> parts = new ArrayList<>();
 		if (hasDrift()) {
-			parts.add(count(distinctItems().stream().filter(Item::isDrift).count(), "difference"));
+			parts.add(WordList.count(distinctItems().stream().filter(Item::isDrift).count(), "difference"));
 		} else if (unchecked.isEmpty()) {
 			parts.add("no drift");
 		}
@@ -158,15 +159,11 @@ public record Drift(List<Item> items, List<String> unchecked) {
 		}
 		long holds = items.stream().filter(item -> !item.isDrift()).count();
 		if (holds > 0) {
-			parts.add(count(holds, "hold") + " kept");
+			parts.add(WordList.count(holds, "hold") + " kept");
 		}
 		if (hasProblem()) {
-			parts.add(count(items.stream().filter(Item::isProblem).count(), "problem"));
+			parts.add(WordList.count(items.stream().filter(Item::isProblem).count(), "problem"));
 		}
 		return String.join(", ", parts);
-	}
-
-	private static String count(long number, String noun) {
-		return number + " " + noun + (number == 1 ? "" : "s");
 	}
 }

@@ -37,7 +37,7 @@ final class NodeDrift {
 
 	void find() {
 		if (!nodes.isEmpty()) {
-			draft.design().files(nodes.getFirst().name()).stream().map(Design::target)
+			draft.design().files(nodes.getFirst().name()).stream().map(NativeFile::pathOnNode)
 					.filter(path -> isClusterWide(draft.design(), path))
 					.filter(path -> draft.design().managesAll() || FileKind.of(path) != FileKind.CIB)
 					.forEach(this::compareFile);

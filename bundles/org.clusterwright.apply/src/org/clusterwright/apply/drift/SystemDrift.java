@@ -16,15 +16,15 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.drift.Drift.Cause;
 import org.clusterwright.apply.drift.Drift.Item;
 import org.clusterwright.apply.drift.Drift.Kind;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.nodes.Shells;
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NftRules;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.core.output.diff.TextLines;
+import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -53,7 +53,7 @@ final class SystemDrift {
 		List<SurveyedNode> answers = List.copyOf(Shells.inParallel(scripts.keySet(), node -> {
 			try {
 				return new SurveyedNode(node, sections.read(shells.query(node, sections.function()
-						+ Scripts.resource(SystemDrift.class, "system.sh") + scripts.get(node)).output()));
+						+ DataLines.text(SystemDrift.class, "system.sh") + scripts.get(node)).output()));
 			} catch (InterruptedIOException e) {
 				throw e;
 			} catch (IOException e) {
@@ -69,7 +69,7 @@ final class SystemDrift {
 
 	/** Practice nodes have no firewalld. A file that is missing is reported as such. */
 	private List<String> firewallFiles(String node) {
-		return draft.design().files(node).stream().map(Design::target).distinct()
+		return draft.design().files(node).stream().map(NativeFile::pathOnNode).distinct()
 				.filter(path -> path.matches("/etc/nftables\\.conf|/etc/sysconfig/ip6?tables")
 						|| FIREWALLD.matcher(path).matches() && !draft.isSimulated())
 				.filter(path -> draft.node(node).file(path).isPresent()).toList();

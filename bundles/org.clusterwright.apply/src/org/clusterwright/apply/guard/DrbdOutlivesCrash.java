@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.status.readers.DrbdState;
 
 /** Every DRBD copy is current, and the others have each write that a node has confirmed, and go on without it. */
 public record DrbdOutlivesCrash(Draft draft, String name) implements Precondition {
 	private static final String HEADING = "drbd-settings";
 	/** For the survey. */
-	public static final String QUESTION = Scripts.resource(DrbdOutlivesCrash.class, "drbd-settings.sh") + "ask "
+	public static final String QUESTION = DataLines.text(DrbdOutlivesCrash.class, "drbd-settings.sh") + "ask "
 			+ HEADING + " show_drbd_settings\n";
 	private static final Pattern ASYNCHRONOUS_8 = Pattern.compile("(\\d+): cs:\\S+ ro:Primary/\\S+ ds:\\S+ [AB] ");
 	private static final Pattern ASYNCHRONOUS_9 = Pattern.compile("\\sprotocol\\s+[AB];");

@@ -3,10 +3,10 @@ package org.clusterwright.apply.guard;
 import java.util.List;
 import java.util.Optional;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * The crash of a node takes neither this machine with it, nor our logins to the other nodes. It goes by where the nodes
@@ -17,10 +17,10 @@ import org.clusterwright.apply.step.Precondition;
 public record LoginsRemain(String name, boolean isOfKernel) implements Precondition {
 	private static final String HEADING = "login-path";
 	/** For the survey. */
-	public static final String QUESTION = Scripts.resource(LoginsRemain.class, "login-path.sh") + "ask " + HEADING
+	public static final String QUESTION = DataLines.text(LoginsRemain.class, "login-path.sh") + "ask " + HEADING
 			+ " show_login_path\n";
 	/** Prints the answer to that question by itself, for {@link #values(String, String)}. */
-	public static final String SHOW = Scripts.resource(LoginsRemain.class, "login-path.sh") + "show_login_path\n";
+	public static final String SHOW = DataLines.text(LoginsRemain.class, "login-path.sh") + "show_login_path\n";
 	private static final String ELSEWHERE = " Run the test from a machine outside the cluster, with a direct login.";
 
 	public LoginsRemain(String name) {

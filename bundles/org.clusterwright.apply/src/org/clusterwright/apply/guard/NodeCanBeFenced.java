@@ -4,9 +4,7 @@ import static org.clusterwright.model.text.AdvisedCommand.operate;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.clusterwright.apply.cib.ClusterMonitor;
 import org.clusterwright.apply.cib.FenceDevice;
@@ -49,7 +47,7 @@ public record NodeCanBeFenced(Draft draft, Shells shells, String name) implement
 		}
 		ResourceGraph cib = state.speaker().flatMap(node -> node.cib().ifKnown())
 				.orElseThrow(() -> new IOException("the CIB cannot be read")).graph();
-		Optional<String> sbdFault = sbdFault(state, reliance(cib));
+		Optional<String> sbdFault = sbdFault(state, SbdReliance.of(cib));
 		if (sbdFault.isPresent()) {
 			return sbdFault;
 		}
@@ -89,15 +87,6 @@ public record NodeCanBeFenced(Draft draft, Shells shells, String name) implement
 			}
 		}
 		return Optional.empty();
-	}
-
-	private static SbdReliance reliance(ResourceGraph cib) {
-		Map<String, String> properties = new HashMap<>();
-		for (String property : List.of(SbdReliance.FENCE_TIMEOUT, SbdReliance.WATCHDOG_WAIT)) {
-			cib.property(property).ifPresent(value -> properties.put(property, value.value()));
-		}
-		return SbdReliance.of(properties, cib.fencing().devices().stream()
-				.filter(device -> SbdReliance.isAgent(device.agent())).map(StonithDevice::parameters).toList());
 	}
 
 	/** A survivor whose sbd is in trouble may reset itself too. */

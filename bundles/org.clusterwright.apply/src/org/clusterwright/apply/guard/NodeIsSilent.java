@@ -13,13 +13,13 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.NoAnswer;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.CmapSettings;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.status.live.DesignNode;
 
@@ -135,7 +135,7 @@ public record NodeIsSilent(Shells shells, String name, Optional<DesignNode> logi
 	/** The first line of paths.sh. */
 	private String from(String asker) throws IOException {
 		NodeShell.Result result = shells.query(asker, "addresses=" + ShellQuote.single(String.join(" ", addresses))
-				+ "\n" + Scripts.resource(NodeIsSilent.class, "paths.sh"));
+				+ "\n" + DataLines.text(NodeIsSilent.class, "paths.sh"));
 		if (!result.output().endsWith(END + "\n")) {
 			throw new IOException(asker + " could not try its addresses (" + result.lastWords() + ")");
 		}

@@ -21,10 +21,6 @@ public record ReplicaIsCurrent(String id, String uname, boolean mayBeUnchecked) 
 	public static final String CHECK_YOURSELF = " If you have checked it yourself, use "
 			+ AdvisedOption.SKIP.with(Skip.REPLICAS.word()) + ".";
 
-	public ReplicaIsCurrent(String id, String uname) {
-		this(id, uname, false);
-	}
-
 	/** One for each copy that takes over between two states. */
 	public static List<ReplicaIsCurrent> between(ClusterMonitor before, ClusterMonitor after, boolean mayBeUnchecked) {
 		return DatabaseReplica.ids(before.report()).stream()

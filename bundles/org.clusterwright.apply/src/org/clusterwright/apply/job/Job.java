@@ -24,10 +24,6 @@ public record Job(Kind kind, String node, String command, List<String> without, 
 		this(kind, node, command, without, drill, Optional.empty());
 	}
 
-	public Job(Kind kind, String node, String command, List<String> without) {
-		this(kind, node, command, without, DrillScope.USUAL);
-	}
-
 	/** As they are typed, and as the journal has them. */
 	public String words() {
 		return kind.name().toLowerCase(Locale.ROOT).replace('_', '-') + (node.isEmpty() ? "" : " " + node)

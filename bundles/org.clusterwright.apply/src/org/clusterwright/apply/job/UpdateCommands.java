@@ -4,18 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 
 /** The commands that update a node, for the package manager that it has. */
 final class UpdateCommands {
 	static final String HEADING = "package-manager";
-	static final String QUESTION = Scripts.resource(UpdateCommands.class, "package-manager.sh");
+	static final String QUESTION = DataLines.text(UpdateCommands.class, "package-manager.sh");
 	/**
 	 * zypper(8): 102 is a success that needs the reboot which follows anyway, and after 103 it has to run again. The
 	 * other package managers succeed only with 0.

@@ -1,11 +1,6 @@
 package org.clusterwright.apply.nodes;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.text.ShellQuote;
@@ -31,14 +26,5 @@ public final class Scripts {
 
 	public static String words(Collection<String> words) {
 		return words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
-	}
-
-	/** A script that lies beside a class. */
-	public static String resource(Class<?> beside, String name) {
-		try (InputStream in = Objects.requireNonNull(beside.getResourceAsStream(name), name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

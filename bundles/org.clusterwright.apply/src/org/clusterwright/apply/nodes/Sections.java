@@ -6,12 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import org.clusterwright.model.text.DataLines;
+
 /** The output of a script that answers several questions, each under a heading that no answer can contain. */
 public final class Sections {
 	/** Ends a script whose output {@link #facts} reads. The list shows which answers have been lost. */
 	public static final String END = "section asked; printf '%s.' \"$asked\"; section end";
 
-	private static final String FUNCTIONS = Scripts.resource(Sections.class, "sections.sh");
+	private static final String FUNCTIONS = DataLines.text(Sections.class, "sections.sh");
 	private static final String STATUS = "status of ";
 	private static final String ABSENT = "222";
 	/** The exit status of timeout(1). */

@@ -18,10 +18,6 @@ import org.clusterwright.apply.nodes.RefusalCode;
  */
 public record ActionResult(List<String> found, List<String> problems, Optional<ResourceList> after, RefusalCode code,
 		List<ClientResult> clients, Optional<DrillRecord> drill) {
-	public ActionResult(List<String> found, List<String> problems, Optional<ResourceList> after, RefusalCode code) {
-		this(found, problems, after, code, List.of(), Optional.empty());
-	}
-
 	public boolean isOk() {
 		return problems.isEmpty();
 	}

@@ -133,6 +133,7 @@ final class FenceDeviceCheck {
 					script -> draft.shells.of(node).run(script, PATIENCE, _ -> { }));
 			(verdict.result() == FenceQuery.Result.FAILED ? problems : found).add(verdict.text() + ".");
 		}
-		return new ActionResult(found, problems, Optional.of(draft.list()), RefusalCode.FENCING);
+		return new ActionResult(found, problems, Optional.of(draft.list()), RefusalCode.FENCING, List.of(),
+				Optional.empty());
 	}
 }

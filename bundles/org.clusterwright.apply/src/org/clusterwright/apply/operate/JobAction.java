@@ -147,11 +147,6 @@ record JobAction(ActionDraft draft) {
 		}
 
 		@Override
-		public void stepDone(int index, Step step) {
-			// The next heading says so.
-		}
-
-		@Override
 		public void log(String line) {
 			line.lines().forEach(part -> out.accept(steps > 0 ? "  " + part : part));
 		}

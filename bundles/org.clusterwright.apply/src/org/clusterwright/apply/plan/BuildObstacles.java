@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.formats.setup.BuildStep;
@@ -192,7 +191,7 @@ public final class BuildObstacles {
 	/** Whether the node or the design has a driver loaded at the next boot. */
 	private boolean mayGetWatchdog(String node) {
 		return Stream.concat(state.listed(node, BuildProbe.MISSING_DEVICES, "at-boot ").stream(),
-				draft.design().files(node).stream().filter(file -> Design.target(file).startsWith("/etc/modules"))
+				draft.design().files(node).stream().filter(file -> file.pathOnNode().startsWith("/etc/modules"))
 						.map(file -> file.content().text())).anyMatch(WATCHDOG_DRIVER.asPredicate());
 	}
 
@@ -221,7 +220,7 @@ public final class BuildObstacles {
 				.anyMatch(step -> step.handling() == Handling.RUN && step.nodeNames().contains(node));
 		List<String> lost = state.listed(node, BuildProbe.NAME_SERVERS, "");
 		if (!isReplaced || lost.isEmpty() || draft.design().files(node).stream()
-				.filter(file -> Design.target(file).matches("/etc/(network/|netplan/|NetworkManager/|resolv).*"))
+				.filter(file -> file.pathOnNode().matches("/etc/(network/|netplan/|NetworkManager/|resolv).*"))
 				.anyMatch(file -> NAME_SERVERS.matcher(file.content().text()).find())) {
 			return List.of();
 		}

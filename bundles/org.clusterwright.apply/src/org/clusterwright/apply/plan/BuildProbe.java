@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.formats.NativeFile;
@@ -25,6 +24,7 @@ import org.clusterwright.model.stack.pacemaker.KernelModules;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.SbdSettings;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 
 /** The questions about a node's build steps. {@link BuildState} reads the answers. */
@@ -49,7 +49,7 @@ public final class BuildProbe {
 			return "";
 		}
 		boolean hasSteps = design.manages(ManagedPart.SYSTEM) && !skipped.contains(Skip.SYSTEM);
-		StringBuilder script = new StringBuilder("\n" + Scripts.resource(BuildProbe.class, "build.sh"));
+		StringBuilder script = new StringBuilder("\n" + DataLines.text(BuildProbe.class, "build.sh"));
 		if (hasSteps) {
 			tested(cluster, node).forEach(step -> script.append(ask(STEP + step.id(), "show_step", step.test())));
 			script.append(systemQuestions(design, node, skipped));

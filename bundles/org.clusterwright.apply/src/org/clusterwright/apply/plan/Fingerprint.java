@@ -28,10 +28,6 @@ import org.clusterwright.model.cib.CibOwnership;
  * @param writer   the program that last changed the configuration; null in the plans of release 1.2.0 and older
  */
 public record Fingerprint(Map<String, String> parts, String epoch, String ownNotes, String writer) {
-	public Fingerprint(Map<String, String> parts, String epoch, String ownNotes) {
-		this(parts, epoch, ownNotes, "");
-	}
-
 	static Fingerprint of(ClusterState state, Optional<LiveCib> compared) {
 		Map<String, String> parts = new TreeMap<>();
 		for (SurveyedNode node : state.nodes()) {

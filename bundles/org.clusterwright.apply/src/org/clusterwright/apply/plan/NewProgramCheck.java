@@ -14,6 +14,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.setup.DebianUpgrade;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * Has a program of Debian 13 judge what the node has, and stops the upgrade if it objects.
@@ -50,19 +51,19 @@ record NewProgramCheck(List<String> nodes, String what, String script, Optional<
 	}
 
 	private static String downloaded(String variable, String program, String optionAndPackages) {
-		return "trial=" + DebianUpgrade.TRIAL + "\n" + Scripts.resource(NewProgramCheck.class, "downloaded.sh")
+		return "trial=" + DebianUpgrade.TRIAL + "\n" + DataLines.text(NewProgramCheck.class, "downloaded.sh")
 				+ "prepare " + program + " " + optionAndPackages + "\n" + variable + "='downloaded " + program + "'\n";
 	}
 
 	private static Action sshd(List<String> nodes, String start) {
 		return new NewProgramCheck(nodes, "the new sshd accepts the configuration",
-				start + Scripts.resource(NewProgramCheck.class, "new-sshd.sh"), Optional.empty(),
+				start + DataLines.text(NewProgramCheck.class, "new-sshd.sh"), Optional.empty(),
 				"Correct sshd's configuration first, or the node will lock you out.");
 	}
 
 	private static Action scheduler(String node, String oldNode, String start) {
 		return new NewProgramCheck(List.of(node), "the new scheduler leaves the resources alone",
-				start + Scripts.resource(NewProgramCheck.class, "new-scheduler.sh"), Optional.of(oldNode),
+				start + DataLines.text(NewProgramCheck.class, "new-scheduler.sh"), Optional.of(oldNode),
 				"Keep the cluster running on " + oldNode + ". Change the CIB and the design so that Pacemaker 2 and 3 "
 						+ "read them alike.");
 	}

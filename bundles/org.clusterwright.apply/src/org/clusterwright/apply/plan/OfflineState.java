@@ -44,13 +44,13 @@ public final class OfflineState {
 		}
 		// A patch stands for the file that it edits.
 		earlier.describedFiles(name).forEach(
-				file -> sections.put("file " + Design.target(file), file.content().text()));
-		later.files(name).forEach(file -> sections.put("patched " + Design.target(file),
-				sections.containsKey("file " + Design.target(file)) ? file.content().text() : settingsOf(file)));
+				file -> sections.put("file " + file.pathOnNode(), file.content().text()));
+		later.files(name).forEach(file -> sections.put("patched " + file.pathOnNode(),
+				sections.containsKey("file " + file.pathOnNode()) ? file.content().text() : settingsOf(file)));
 		if (old.isPresent()) {
 			sections.put("modes", lines(earlier.describedFiles(name).stream()
 					.filter(NativeFile.Whole.class::isInstance)
-					.map(file -> "%o 0 %s\n%s %2$s".formatted(file.installedMode(), Design.target(file),
+					.map(file -> "%o 0 %s\n%s %2$s".formatted(file.installedMode(), file.pathOnNode(),
 							file.access().owner().orElse("root:root")))));
 			sections.put("processes", "corosync\npacemakerd\n");
 			sections.put("packages", lines(cluster.packages().stream().map(RequiredPackage::name)));

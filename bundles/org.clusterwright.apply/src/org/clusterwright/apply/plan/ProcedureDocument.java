@@ -24,11 +24,8 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
-import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.packing.BundledChange;
-import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.bundle.packing.PackingText;
-import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
@@ -66,18 +63,6 @@ public final class ProcedureDocument {
 		this.packing = packing;
 		onAll = Action.on(design.nodeNames());
 		supplied = new SuppliedText(earlier, packing.shipment(), out);
-	}
-
-	/** Only the way there, with an empty packing list. */
-	public static Document of(ChangePlan plan, Design earlier, Design design) {
-		Shipment nothing = Shipment.empty(design.cluster(), new PackingList(List.of()));
-		return new ProcedureDocument(earlier, design, new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ))
-				.write(plan, Optional.empty());
-	}
-
-	/** @param wayBack from the design to the earlier one */
-	public Document write(ChangePlan plan, Optional<ChangePlan> wayBack) {
-		return scripted(plan, wayBack).document();
 	}
 
 	/** The same, with the steps of a bundle's next.sh. */

@@ -16,7 +16,6 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.guard.VersionCanJoin;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
@@ -32,6 +31,7 @@ import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.DebianUpgrade;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
@@ -61,7 +61,7 @@ public final class StackUpgrade {
 	/** A node that has the new system already needs no checks. */
 	public static String question() {
 		return "ask " + HEADING + " limited sh -c " + ShellQuote.single("grep -qs bookworm /etc/os-release || exit 0\n"
-				+ Scripts.resource(StackUpgrade.class, "upgrade.sh")) + "\n";
+				+ DataLines.text(StackUpgrade.class, "upgrade.sh")) + "\n";
 	}
 
 	/** After all other steps, which give the nodes that were upgraded by hand what they lack. */

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
@@ -22,6 +21,7 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.DroppedConfig;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /** Finds what would break an upgrade to Debian 13, before any node is touched. */
@@ -73,7 +73,7 @@ record UpgradeObstacles(Draft draft) {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.run(Action.on(nodes), NewProgramCheck.forPasting(Scripts.resource(StackUpgrade.class, "upgrade.sh")));
+			out.run(Action.on(nodes), NewProgramCheck.forPasting(DataLines.text(StackUpgrade.class, "upgrade.sh")));
 			out.text("The last line must be `end -`. Deal with every other line first. They mean:");
 			new TreeMap<>(OF_NODE).forEach((word, text) -> out.text("`" + word + "`: "
 					+ text.formatted("NODE", "DETAIL")));

@@ -18,6 +18,7 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.XmlEscape;
 
 /**
@@ -86,7 +87,7 @@ final class ChangedCibPasswords {
 
 	/** @param lastApply the directory of its entry in the journal */
 	static Past pastOf(Parameter parameter, Shells shells, List<String> nodes, String lastApply) throws IOException {
-		String script = Scripts.resource(ChangedCibPasswords.class, "old-versions.sh") + "old_cibs "
+		String script = DataLines.text(ChangedCibPasswords.class, "old-versions.sh") + "old_cibs "
 				+ Scripts.words(List.of(lastApply, parameter.owner, parameter.name)) + " \"$("
 				+ Scripts.print(XmlEscape.ATTRIBUTE.escape(parameter.value)) + ")\"";
 		Past past = Past.NEW;

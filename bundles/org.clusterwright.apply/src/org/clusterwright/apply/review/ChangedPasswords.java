@@ -21,6 +21,7 @@ import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Review.Undone;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * Finds the files that a plan gives another password or key. The journal has no such value, so only the nodes' backups
@@ -110,7 +111,7 @@ final class ChangedPasswords {
 
 	/** @param apply the directory of the only apply that counts; empty if all do */
 	private String oldVersions(Shells shells, FileChange file, List<String> apply) throws IOException {
-		NodeShell.Result result = shells.query(file.node(), Scripts.resource(ChangedPasswords.class, "old-versions.sh")
+		NodeShell.Result result = shells.query(file.node(), DataLines.text(ChangedPasswords.class, "old-versions.sh")
 				+ "old_versions " + Scripts.words(List.of(draft.design().name(), file.path())) + " "
 				+ Scripts.words(apply));
 		if (!result.isOk()) {

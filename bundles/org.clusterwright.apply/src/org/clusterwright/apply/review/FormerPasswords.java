@@ -10,6 +10,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.NodeSecrets;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.model.text.DataLines;
 
 /** Finds the passwords that the design's files have had before. A log that is given away may still quote them. */
 public final class FormerPasswords {
@@ -18,11 +19,11 @@ public final class FormerPasswords {
 
 	/** Tells the mask of these shells. */
 	public static void learn(Shells shells, Design design, ClusterState state) throws IOException {
-		String functions = Scripts.resource(ChangedPasswords.class, "old-versions.sh");
+		String functions = DataLines.text(ChangedPasswords.class, "old-versions.sh");
 		for (SurveyedNode node : state.nodes()) {
 			for (NativeFile file : design.files(node.name())) {
 				if (!file.secrets().isEmpty() || file.isWithheld()) {
-					String path = Design.target(file);
+					String path = file.pathOnNode();
 					String versions = shells.query(node.name(),
 							functions + "old_versions " + Scripts.words(List.of(design.name(), path))).output();
 					new NodeSecrets(shells.mask()).learn(path, versions, file.content().text());

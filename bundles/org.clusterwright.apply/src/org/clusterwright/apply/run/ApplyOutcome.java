@@ -20,11 +20,6 @@ import org.clusterwright.apply.state.JournalEntry;
  */
 public record ApplyOutcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
 		Optional<RefusalCode> code, List<ClientResult> clients, boolean isRestartPending) {
-	ApplyOutcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
-			Optional<RefusalCode> code, List<ClientResult> clients) {
-		this(entry, failure, warnings, isResumable, code, clients, false);
-	}
-
 	ApplyOutcome withRestartPending() {
 		return new ApplyOutcome(entry, failure, warnings, isResumable, code, clients, true);
 	}

@@ -7,7 +7,9 @@ public interface ApplyProgress {
 	/** @param index counts from 0 */
 	void stepStarted(int index, Step step);
 
-	void stepDone(int index, Step step);
+	default void stepDone(int index, Step step) {
+		// Most show only the step that is under way.
+	}
 
 	/** A line of the live log, without secrets. */
 	void log(String line);

@@ -30,6 +30,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepCheck;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.model.effective.DrbdDialect;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.practice.PracticePlan;
 import org.clusterwright.status.readiness.ReadinessCheck;
 
@@ -81,7 +82,7 @@ final class LockedSite implements Site {
 				+ (design.cluster().replication().dialect() == DrbdDialect.V9 ? "9.0.0" : "8.4.11") + "\n";
 		secretsInFiles = new HashMap<>();
 		design.nodeNames().forEach(node -> design.files(node)
-				.forEach(file -> secretsInFiles.put(Design.target(file) + " " + node, file.secrets())));
+				.forEach(file -> secretsInFiles.put(file.pathOnNode() + " " + node, file.secrets())));
 		proposal.result().secretValues().forEach(shells.mask()::add);
 	}
 
@@ -100,7 +101,7 @@ final class LockedSite implements Site {
 		}
 		if (!result.isOk()) {
 			String question = "seconds=" + (Duration.ofNanos(nanoTime() - start).toSeconds() + 2) + "\n"
-					+ Scripts.resource(LockedSite.class, "failed-units.sh");
+					+ DataLines.text(LockedSite.class, "failed-units.sh");
 			throw new CommandFailure(node, result, shells.onAny(List.of(node), question, Duration.ofMinutes(1))
 					.map(NodeShell.Result::output).orElse(""));
 		}

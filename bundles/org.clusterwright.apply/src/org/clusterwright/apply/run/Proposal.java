@@ -31,7 +31,8 @@ public record Proposal(String id, Draft.Inputs inputs, ChangePlanner.Result resu
 	public static Proposal asFound(Draft draft, Optional<LiveCib> cib) {
 		return new Proposal(UUID.randomUUID().toString(), Draft.Inputs.asFound(draft.design(), draft.state()),
 				new ChangePlanner.Result(draft.build(cib.map(LiveCib::holds).orElse(List.of())),
-						new Fingerprint(Map.of(), "", ""), cib.map(LiveCib::secretValues).orElse(Set.of()), false), 0);
+						new Fingerprint(Map.of(), "", "", ""), cib.map(LiveCib::secretValues).orElse(Set.of()), false),
+						0);
 	}
 
 	public ChangePlan plan() {

@@ -177,7 +177,7 @@ public final class StepRun {
 			entry = entry.endedAs(JournalEntry.DONE, now());
 			record(whenComplete);
 			return new ApplyOutcome(entry, Optional.empty(), site.warnings(), false, Optional.empty(),
-					site.clients().results());
+					site.clients().results(), false);
 		} catch (IOException e) {
 			boolean isCancelled = e instanceof InterruptedIOException;
 			String message = isCancelled ? "cancelled" : explained(recovered(e));
@@ -191,7 +191,7 @@ public final class StepRun {
 			return new ApplyOutcome(entry, Optional.of(site.withoutSecrets(message)),
 					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
 							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED),
-					site.clients().results());
+					site.clients().results(), false);
 		} finally {
 			site.heartbeat().stop();
 		}

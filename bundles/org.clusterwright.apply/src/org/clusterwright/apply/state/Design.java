@@ -114,7 +114,7 @@ public final class Design {
 	}
 
 	private NativeFile inLayoutOf(Optional<SurveyedNode> node, NativeFile file) {
-		String path = target(file);
+		String path = file.pathOnNode();
 		Optional<String> text = node.flatMap(known -> known.file(path))
 				.flatMap(own -> FileMeaning.edit(path, own, file.content().text()));
 		if (text.isEmpty() || !file.secrets().isEmpty() || !(file instanceof NativeFile.Whole)) {
@@ -199,12 +199,12 @@ public final class Design {
 	}
 
 	public Optional<NativeFile> file(String node, String path) {
-		return files(node).stream().filter(file -> target(file).equals(path)).findFirst();
+		return files(node).stream().filter(file -> file.pathOnNode().equals(path)).findFirst();
 	}
 
 	/** The text of a whole file, managed or not; empty if there is none. */
 	public String text(String node, String path) {
-		return describedFiles(node).stream().filter(file -> target(file).equals(path)).findFirst()
+		return describedFiles(node).stream().filter(file -> file.pathOnNode().equals(path)).findFirst()
 				.map(file -> file.content().text()).orElse("");
 	}
 
@@ -216,11 +216,6 @@ public final class Design {
 
 	private Stream<NodeTree> tree(String node) {
 		return plan.trees().stream().filter(tree -> tree.name().equals(node));
-	}
-
-	/** The path on the node of the file that a generated file is, or edits. */
-	public static String target(NativeFile file) {
-		return (file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text();
 	}
 
 	public ClusterSoftware software() {

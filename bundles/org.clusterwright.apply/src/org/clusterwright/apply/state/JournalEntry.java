@@ -56,10 +56,6 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 			nodes = Objects.requireNonNullElse(nodes, List.of());
 			drbdResources = Objects.requireNonNullElse(drbdResources, List.of());
 		}
-
-		public StepRecord(String title, String effect, List<String> services, boolean done) {
-			this(title, effect, services, done, "", List.of(), List.of());
-		}
 	}
 
 	public JournalEntry {
@@ -72,14 +68,9 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 	}
 
 	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
-			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps, String impact) {
-		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, impact,
-				List.of(), List.of(), "", List.of(), "");
-	}
-
-	public JournalEntry(int formatVersion, int number, String who, String started, String ended, String outcome,
 			long designVersion, int rollback, String plan, String summary, List<StepRecord> steps) {
-		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, "");
+		this(formatVersion, number, who, started, ended, outcome, designVersion, rollback, plan, summary, steps, "",
+				List.of(), List.of(), "", List.of(), "");
 	}
 
 	/** Empty for a text that is none. */

@@ -43,7 +43,7 @@ public record NodeSecrets(NodeMask mask) {
 		for (SurveyedNode node : nodes) {
 			Map<String, String> templates = new HashMap<>();
 			design.files(node.name()).stream().filter(file -> file.content().text().contains(Secrets.MARK))
-					.forEach(file -> templates.put(Design.target(file), file.content().text()));
+					.forEach(file -> templates.put(file.pathOnNode(), file.content().text()));
 			designedCibs.add(templates.getOrDefault(cibPath, ""));
 			Stream.of("cib", "stored-cib").forEach(heading -> node.answer(heading).ifKnown().ifPresent(cibs::add));
 			for (String path : node.paths().stream().filter(path -> !path.equals(cibPath)).toList()) {

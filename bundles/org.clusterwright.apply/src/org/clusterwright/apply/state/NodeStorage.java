@@ -14,8 +14,8 @@ import java.util.TreeMap;
 
 import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Fact;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.formats.TargetChecks;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /** What one node has of disks, volumes and file systems, read from the lines of probe.sh. Sizes are in bytes. */
@@ -25,7 +25,7 @@ public final class NodeStorage {
 	public static final String BACKING = "drbd-backing";
 	/** The shell functions that tell what a disk holds. */
 	public static final String FUNCTIONS = TargetChecks.READABLE
-			+ Scripts.resource(NodeStorage.class, "disk-content.sh");
+			+ DataLines.text(NodeStorage.class, "disk-content.sh");
 	/** In place of a value that blkid does not find. */
 	public static final String NONE = "-";
 	public static final String UNKNOWN = "unknown";

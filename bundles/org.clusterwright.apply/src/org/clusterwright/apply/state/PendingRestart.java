@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.WordList;
 
 /**
@@ -24,7 +24,7 @@ import org.clusterwright.model.text.WordList;
 public record PendingRestart(String resource, String service, List<String> nodes, List<String> paths,
 		boolean isReloadable) {
 	/** The shell functions that read the nodes' records. */
-	public static final String FUNCTIONS = Scripts.resource(PendingRestart.class, "restarts.sh");
+	public static final String FUNCTIONS = DataLines.text(PendingRestart.class, "restarts.sh");
 	static final String QUESTION = FUNCTIONS + "ask restarts show_restarts\n";
 
 	/** Those of the design's resources, by the nodes that have answered. */

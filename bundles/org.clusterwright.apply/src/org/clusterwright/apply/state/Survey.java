@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.BootServices;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.sbd.SbdState;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.status.live.Place;
@@ -136,7 +137,7 @@ public final class Survey {
 		paths.addAll(List.of("/etc/corosync/corosync.conf", cluster.stack().configuration().path()));
 		StringBuilder patches = new StringBuilder();
 		for (NativeFile file : design.files(node)) {
-			paths.add(Design.target(file));
+			paths.add(file.pathOnNode());
 			if (file instanceof NativeFile.Patch patch) {
 				patches.append(patched(patch));
 			}
@@ -151,7 +152,7 @@ public final class Survey {
 		return variable("state", List.of(Scripts.STATE)) + variable("node", List.of(node)) + variable("paths", paths)
 				+ variable("cluster_file", List.of(cluster.stack().configuration().path()))
 				+ variable("keys", design.keyFiles().stream().map(key -> key.path().value()).toList())
-				+ variable("designs", designs) + Scripts.resource(Survey.class, "survey.sh")
+				+ variable("designs", designs) + DataLines.text(Survey.class, "survey.sh")
 				+ (place == Place.PRACTICE ? ASK_PRACTICE : "")
 				+ onRealNodes(software(design, node))
 				+ DatabaseReplica.FUNCTIONS + "show_monitor() { found=$(limited " + CrmMon.COMMAND

@@ -65,7 +65,7 @@ public final class FileComparison {
 	List<FileChange> of(SurveyedNode node, boolean isNew) {
 		List<FileChange> changes = new ArrayList<>();
 		for (NativeFile file : design.files(node.name())) {
-			if (mountPoint(Design.target(file)).filter(point -> !node.lines("mounts").contains(point)).isEmpty()
+			if (mountPoint(file.pathOnNode()).filter(point -> !node.lines("mounts").contains(point)).isEmpty()
 					|| node.isSimulated()) {
 				compare(node, file, isNew).ifPresent(changes::add);
 			}
@@ -109,7 +109,7 @@ public final class FileComparison {
 	}
 
 	private Optional<FileChange> compare(SurveyedNode node, NativeFile file, boolean isNew) {
-		String path = Design.target(file);
+		String path = file.pathOnNode();
 		if (!node.hasSeen(path)) {
 			return Optional.empty();
 		}
@@ -179,8 +179,8 @@ public final class FileComparison {
 	private boolean hasPlaceholder(SurveyedNode node, NativeFile file) {
 		// Those in cluster.conf are only sent to fence devices.
 		boolean isClusterConf = !design.software().hasCib()
-				&& Design.target(file).equals(design.cluster().stack().configuration().path());
-		return isLive && !isClusterConf && node.file(Design.target(file))
+				&& file.pathOnNode().equals(design.cluster().stack().configuration().path());
+		return isLive && !isClusterConf && node.file(file.pathOnNode())
 				.filter(text -> !Collections.disjoint(Secrets.namesIn(text), file.secrets())).isPresent();
 	}
 
@@ -189,7 +189,7 @@ public final class FileComparison {
 	 * the user who has changed a comment or the like, and wants it on the nodes.
 	 */
 	private boolean isRespelled(SurveyedNode node, NativeFile file, String text) {
-		String path = Design.target(file);
+		String path = file.pathOnNode();
 		return previous.filter(old -> old.text(node.name(), path).equals(text)).isEmpty()
 				&& file.secrets().stream().flatMap(name -> given.value(name).stream())
 						.allMatch(value -> node.file(path).orElseThrow().contains('"' + value + '"'))
@@ -198,7 +198,7 @@ public final class FileComparison {
 
 	/** In a file that changes, a password is kept only if one line fits it alone, and is not another owner's. */
 	private List<String> doubtfulStandIns(SurveyedNode node, NativeFile file, String wanted) {
-		String path = Design.target(file);
+		String path = file.pathOnNode();
 		String earlier = previous.map(old -> old.text(node.name(), path)).orElse("");
 		List<String> patterns = secretLines(wanted).stream().distinct().toList();
 		return patterns.stream().filter(StandIns::areIn).filter(pattern -> {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 import org.clusterwright.apply.guard.CopyDisk;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Marks;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -16,6 +15,7 @@ import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ReplicaDisk;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.StorageLayout;
+import org.clusterwright.model.text.DataLines;
 
 /** The script that asks a node about the storage that a design names. */
 final class StorageProbe {
@@ -46,8 +46,8 @@ final class StorageProbe {
 			calls.add("lvm_volumes");
 		}
 		Mount.all(cluster).forEach(mount -> calls.add("mounted " + quote(mount.point())));
-		return "(\n" + NodeStorage.FUNCTIONS + Scripts.resource(StorageProbe.class, "probe.sh")
-				+ Scripts.resource(StorageProbe.class, "zeros.sh")
+		return "(\n" + NodeStorage.FUNCTIONS + DataLines.text(StorageProbe.class, "probe.sh")
+				+ DataLines.text(StorageProbe.class, "zeros.sh")
 				+ String.join("\n", calls) + "\necho " + NodeStorage.END + "\n)\n";
 	}
 

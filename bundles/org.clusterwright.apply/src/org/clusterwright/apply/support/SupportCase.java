@@ -108,7 +108,7 @@ public record SupportCase(ClusterLanguage language, Optional<String> design, Per
 			Design whole = evidence.design.filter(_ -> !parsed.hasMistakes())
 					.orElseThrow(() -> new IOException("the design has errors"));
 			whole.nodeNames().forEach(node -> whole.files(node).stream().filter(NativeFile.Whole.class::isInstance)
-					.forEach(file -> evidence.generated.add(new ConfigFile(Design.target(file), node,
+					.forEach(file -> evidence.generated.add(new ConfigFile(file.pathOnNode(), node,
 							file.content().text(), Optional.of(file.installedMode()), false))));
 		}, Part.GENERATED);
 		return evidence;

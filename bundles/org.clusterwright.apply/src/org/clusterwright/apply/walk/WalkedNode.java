@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.FirewallRules;
 import org.clusterwright.apply.state.HostsFile;
 import org.clusterwright.apply.state.SurveyedNode;
@@ -60,7 +59,7 @@ final class WalkedNode {
 		boot();
 		firstNetwork = network;
 		lastNetwork = new NodeNetwork(draft.design().files(name).stream()
-				.filter(file -> FileKind.of(Design.target(file)) == FileKind.NETWORK).map(NativeFile::content)
+				.filter(file -> FileKind.of(file.pathOnNode()) == FileKind.NETWORK).map(NativeFile::content)
 				.map(content -> content.text()).toList(), external);
 		isMember = draft.members().contains(name);
 	}

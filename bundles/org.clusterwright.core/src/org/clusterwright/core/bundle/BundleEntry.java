@@ -8,10 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.zip.CRC32C;
+
+import org.clusterwright.core.files.Sha256;
 
 /** A file of a bundle: its path below the top, its POSIX mode, its size in bytes and its SHA-256 in lower case. Owner is root:root always. */
 public record BundleEntry(String path, int mode, long size, String sha256, Content content) {
@@ -35,7 +36,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	}
 
 	public static BundleEntry of(String path, int mode, byte[] bytes) {
-		return new BundleEntry(path, mode, bytes.length, HexFormat.of().formatHex(digest().digest(bytes)), new Content.Bytes(bytes));
+		return new BundleEntry(path, mode, bytes.length, HexFormat.of().formatHex(Sha256.digest().digest(bytes)), new Content.Bytes(bytes));
 	}
 
 	public static BundleEntry of(String path, int mode, String text) {
@@ -70,16 +71,8 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 
 	/** The SHA-256 of a file, in lower case. */
 	public static String sum(Path file) throws IOException {
-		MessageDigest digest = digest();
+		MessageDigest digest = Sha256.digest();
 		copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
 		return HexFormat.of().formatHex(digest.digest());
-	}
-
-	static MessageDigest digest() {
-		try {
-			return MessageDigest.getInstance("SHA-256");
-		} catch (NoSuchAlgorithmException e) {
-			throw new IllegalStateException("every Java has SHA-256", e);
-		}
 	}
 }

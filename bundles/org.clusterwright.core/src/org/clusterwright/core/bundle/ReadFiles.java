@@ -10,6 +10,8 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.clusterwright.core.files.Sha256;
+
 /**
  * The files that an export has read. Their CRC32C shows a later change at a fraction of the cost of another SHA-256.
  * For several threads.
@@ -19,7 +21,7 @@ public final class ReadFiles {
 
 	/** @param path in the bundle */
 	public BundleEntry read(String path, int mode, Path file) throws IOException {
-		MessageDigest digest = BundleEntry.digest();
+		MessageDigest digest = Sha256.digest();
 		long size = Files.size(file);
 		long crc = BundleEntry.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
 		String sum = HexFormat.of().formatHex(digest.digest());
@@ -30,7 +32,7 @@ public final class ReadFiles {
 	/** Fails if the file is no longer what the entry says. */
 	void copy(BundleEntry entry, Path file, OutputStream out) throws IOException {
 		Long known = crcBySum.get(entry.sha256());
-		MessageDigest digest = BundleEntry.digest();
+		MessageDigest digest = Sha256.digest();
 		long crc = BundleEntry.copy(file, known == null ? new DigestOutputStream(out, digest) : out);
 		boolean isSame = known == null ? HexFormat.of().formatHex(digest.digest()).equals(entry.sha256())
 				: crc == known;

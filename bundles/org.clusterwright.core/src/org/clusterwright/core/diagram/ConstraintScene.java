@@ -115,7 +115,7 @@ public final class ConstraintScene {
 				.min(Comparator.comparingDouble(tag -> Math.abs(tag.y() + tag.height() - y)));
 	}
 
-	private static boolean passes(Link link, int x, int y, int reach) {
+	public static boolean passes(Link link, int x, int y, int reach) {
 		return IntStream.range(1, link.points().size()).anyMatch(i -> {
 			Point from = link.points().get(i - 1);
 			Point to = link.points().get(i);

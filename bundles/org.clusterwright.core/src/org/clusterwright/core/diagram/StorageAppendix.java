@@ -35,11 +35,6 @@ final class StorageAppendix {
 	private final UnaryOperator<String> deviceName;
 	private int row;
 
-	/** With the paths that the nodes use, as the diagram in text has them. */
-	StorageAppendix(EffectiveCluster cluster, DiagramOptions options) {
-		this(cluster, options, UnaryOperator.identity());
-	}
-
 	/** @param deviceName what to call the device at a path */
 	StorageAppendix(EffectiveCluster cluster, DiagramOptions options, UnaryOperator<String> deviceName) {
 		this.deviceName = deviceName;

@@ -3,6 +3,7 @@ package org.clusterwright.core.diagram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -43,11 +44,7 @@ public final class StorageScene {
 	}
 
 	public static Scene of(EffectiveCluster cluster, DiagramOptions options) {
-		return new StorageAppendix(cluster, options).below(new StorageScene(cluster).build(options));
-	}
-
-	private Scene build(DiagramOptions options) {
-		return build(options, false);
+		return new StorageAppendix(cluster, options, UnaryOperator.identity()).below(new StorageScene(cluster).build(options, false));
 	}
 
 	private Scene build(DiagramOptions options, boolean isUpright) {

@@ -1,9 +1,5 @@
 package org.clusterwright.core.document;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import org.clusterwright.core.document.Block.Check;
@@ -18,6 +14,7 @@ import org.clusterwright.core.document.Block.Listing;
 import org.clusterwright.core.document.Block.Note;
 import org.clusterwright.core.document.Block.Paragraph;
 import org.clusterwright.core.document.Block.Table;
+import org.clusterwright.model.text.DataLines;
 
 /** Prints a document as one file of HTML. The style is in document.css. */
 final class HtmlPage {
@@ -51,11 +48,7 @@ final class HtmlPage {
 	}
 
 	private String style() {
-		try (InputStream css = HtmlPage.class.getResourceAsStream("document.css")) {
-			return new String(css.readAllBytes(), StandardCharsets.UTF_8).replace("RUNNING", Escapes.css(document.title() + " \u2013 " + document.edition()));
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(HtmlPage.class, "document.css").replace("RUNNING", Escapes.css(document.title() + " \u2013 " + document.edition()));
 	}
 
 	private void contents() {

@@ -13,10 +13,6 @@ public record ImportedFile(FoundFile file, String format, List<ImportedLine> lin
 		lines = List.copyOf(lines);
 	}
 
-	public ImportedFile(FoundFile file, String format, List<ImportedLine> lines) {
-		this(file, format, lines, Optional.empty());
-	}
-
 	/** The file as its format read it. */
 	public FoundFile inFormat() {
 		return translation.map(text -> new FoundFile(file.name(), file.path(), file.node(), text, file.alone(), file.root(), file.problem())).orElse(file);

@@ -71,7 +71,7 @@ final class LineReport {
 
 	/** @param draft has the importers' reasons for leaving lines out */
 	List<ImportedFile> files(DesignDraft draft) {
-		return sources.stream().map(s -> new ImportedFile(s.file(), format.id(), lines(s, draft))).toList();
+		return sources.stream().map(s -> new ImportedFile(s.file(), format.id(), lines(s, draft), Optional.empty())).toList();
 	}
 
 	private List<ImportedLine> lines(Source source, DesignDraft draft) {

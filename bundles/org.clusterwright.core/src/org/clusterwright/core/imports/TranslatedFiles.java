@@ -63,7 +63,7 @@ final class TranslatedFiles {
 				.forEach(origin -> verdicts.merge(origin, line, (a, b) -> b.outcome().compareTo(a.outcome()) > 0 ? b
 				: a)));
 		return translation.sources().stream().map(source -> new ImportedFile(source.withNode(imported.file().node()),
-				"ifcfg", lines(source, translation, verdicts))).toList();
+				"ifcfg", lines(source, translation, verdicts), Optional.empty())).toList();
 	}
 
 	private static List<ImportedLine> lines(FoundFile source, Translation translation, Map<Line,

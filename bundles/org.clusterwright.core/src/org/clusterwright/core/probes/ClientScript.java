@@ -1,11 +1,9 @@
 package org.clusterwright.core.probes;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.text.DataLines;
 
 /** Joins the Python modules that ask a service as a client would. Both status and the moves run them. */
 public final class ClientScript {
@@ -18,15 +16,8 @@ public final class ClientScript {
 	}
 
 	private static String joined(String... modules) {
-		return Stream.of(modules).flatMap(module -> read("client_" + module + ".py").lines())
+		return Stream.of(modules).flatMap(module -> DataLines.text(ClientScript.class, "client_" + module + ".py")
+				.lines())
 				.filter(line -> !line.startsWith("from client_")).collect(Collectors.joining("\n", "", "\n"));
-	}
-
-	private static String read(String name) {
-		try (InputStream in = ClientScript.class.getResourceAsStream(name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

@@ -5,16 +5,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.DeflaterInputStream;
 
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.remote.sudo.RootOnly;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 
@@ -44,7 +44,8 @@ public final class ReadinessScript {
 	private static String source() {
 		StringBuilder text = new StringBuilder();
 		for (String module : MODULES) {
-			resource("ready_" + module + ".py").lines().filter(line -> !line.startsWith("from ready_"))
+			DataLines.text(ReadinessScript.class, "ready_" + module + ".py").lines()
+					.filter(line -> !line.startsWith("from ready_"))
 					.filter(line -> !line.startsWith("from client_"))
 					.forEach(line -> text.append(line).append('\n'));
 		}
@@ -53,17 +54,11 @@ public final class ReadinessScript {
 		ClientScript.LIBRARY.lines().forEach(line -> text.append(line.isEmpty() ? "" : "    " + line).append('\n'));
 		text.append("    return " + CLIENT_NAMES + "\n" + CLIENT_NAMES + " = client_functions()\n");
 		JsonObject facts = new JsonObject();
-		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, array(values)));
+		AgentNeeds.table(FACTS).forEach((key, values) -> facts.add(key, JsonArrays.of(values)));
 		JsonObject patterns = new JsonObject();
 		PasswordScripts.patterns().forEach(patterns::addProperty);
 		return text + "AGENT_FACTS = " + facts + "\nSECRET_PATTERNS = " + patterns + "\nNEXT_KERNEL = "
 				+ new JsonPrimitive(nextKernel()) + "\n";
-	}
-
-	public static JsonArray array(Collection<String> texts) {
-		JsonArray array = new JsonArray();
-		texts.forEach(array::add);
-		return array;
 	}
 
 	/** Shell commands that set $python, or else end the script with a complaint. */
@@ -73,12 +68,12 @@ public final class ReadinessScript {
 
 	/** Shell commands that fail unless the next kernel has DRBD, at least of the major version in $major. */
 	public static String nextKernel() {
-		return resource("next-kernel.sh");
+		return DataLines.text(ReadinessScript.class, "next-kernel.sh");
 	}
 
 	/** Shell functions that keep the results of client checks on a node. */
 	public static String servedFunctions() {
-		return resource("served.sh");
+		return DataLines.text(ReadinessScript.class, "served.sh");
 	}
 
 	/** Shell commands that read {@link #program} from standard input, and then answer one request for each line. */
@@ -122,13 +117,5 @@ public final class ReadinessScript {
 				+ "PATH=/usr/bin:/bin sed '1,/^: <</d; $d' \"$0\" | \"$python\" -I -S -B - \"$@\"\nexit\n"
 				+ "# shellcheck disable=SC2317\n"
 				+ ": <<'" + END + "'\n" + SOURCE + "sys.exit(by_hand(sys.argv[1:]))\n" + END + "\n";
-	}
-
-	private static String resource(String name) {
-		try (InputStream in = ReadinessScript.class.getResourceAsStream(name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

@@ -76,18 +76,6 @@ public final class ClusterEditor {
 		}
 	}
 
-	/** As {@link #edit(String, Consumer)}, refused where the design would have errors then that it has not now. Asks all rules. */
-	public EditResult editSoundly(String text, Consumer<Cluster> change) {
-		return switch (edit(text, change)) {
-			case EditResult.Rejected rejected -> rejected;
-			case EditResult.Edited edited -> {
-				ParsedDesign after = language.validate(Replacement.apply(text, edited.replacements()));
-				List<Finding> errors = after.hasMistakes() ? newMistakes(language.validate(text), after) : List.of();
-				yield errors.isEmpty() ? edited : new EditResult.Rejected(errors, "This would break the design: " + errors.get(0).message() + ".");
-			}
-		};
-	}
-
 	/** The errors of a design that are more than another has of their code. */
 	public static List<Finding> newErrors(ParsedDesign before, ParsedDesign after) {
 		Map<Code, Long> known = before.findings().stream().filter(Finding::isError).collect(Collectors.groupingBy(Finding::code, Collectors.counting()));
@@ -115,11 +103,6 @@ public final class ClusterEditor {
 			return new EditResult.Rejected(List.of(), "The element no longer exists, or its name is not unique.");
 		}
 		return edit(text, cluster -> change.accept(type.cast(path.find(cluster).orElseThrow())));
-	}
-
-	/** A whole design as formatted text, for new files. */
-	public String print(Cluster cluster) {
-		return print(cluster, s -> List.of());
 	}
 
 	/** As {@link #print(Cluster)}, with lines of comment above statements. */

@@ -71,7 +71,8 @@ public record ElementPath(List<Step> steps) {
 		return contents(owner, feature).stream().filter(e -> e.eClass().getName().equals(type) && name(e).isEmpty()).toList();
 	}
 
-	private static List<EObject> contents(EObject owner, EStructuralFeature feature) {
+	/** The elements in a feature, whether it holds one or many. */
+	public static List<EObject> contents(EObject owner, EStructuralFeature feature) {
 		Object value = owner.eGet(feature);
 		return value instanceof List<?> list ? list.stream().map(EObject.class::cast).toList() : value instanceof EObject e ? List.of(e) : List.of();
 	}

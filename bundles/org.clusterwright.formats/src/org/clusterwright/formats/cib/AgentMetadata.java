@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
@@ -54,11 +53,6 @@ public final class AgentMetadata implements ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
-	}
-
-	@Override
 	public boolean wants(String path) {
 		return path.equals(PATH);
 	}
@@ -74,15 +68,11 @@ public final class AgentMetadata implements ImportableFormat {
 	}
 
 	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Which agents matter is known once the CIB has been read.
-	}
-
-	@Override
 	public List<NativeFact> facts(String path, String text) {
 		return List.of();
 	}
 
+	/** Which agents matter is known once the CIB has been read. */
 	@Override
 	public void complete(List<FoundFile> files, DesignDraft draft) {
 		EffectiveCluster cluster = draft.effective();

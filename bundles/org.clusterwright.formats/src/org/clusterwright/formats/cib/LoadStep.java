@@ -1,9 +1,5 @@
 package org.clusterwright.formats.cib;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +16,7 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
+import org.clusterwright.model.text.DataLines;
 
 /** The step that fills the secrets into cib.xml and hands it to Pacemaker. */
 final class LoadStep {
@@ -49,10 +46,10 @@ final class LoadStep {
 				+ Secrets.HARMLESS_NAMES + "\"\n" + pattern("CLUSTERS_NAMES", ownership.clustersNames())
 				+ pattern("PRESUMED_NAMES", ownership.presumedNames()) + pattern("OPTIONS", CibOwnership.options())
 				+ "\tIS_IMPORTED = " + (CibStatements.addsDefaults(cluster.design()) ? 0 : 1) + "\n}\n"
-				+ resource("merge-cib.awk") + resource("earlier-design.awk") + resource("cib-secrets.awk")
-				+ resource("compare-cib.awk");
-		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, resource("moved-paths.sh"))
-				.put(fixed, resource("ask-devices.sh")).put(fixed, resource("load-cib.sh"));
+				+ DataLines.text(LoadStep.class, "merge-cib.awk") + DataLines.text(LoadStep.class, "earlier-design.awk") + DataLines.text(LoadStep.class, "cib-secrets.awk")
+				+ DataLines.text(LoadStep.class, "compare-cib.awk");
+		script.out().put(fixed, "merge='\n" + merge + "'\n").put(fixed, DataLines.text(LoadStep.class, "moved-paths.sh"))
+				.put(fixed, DataLines.text(LoadStep.class, "ask-devices.sh")).put(fixed, DataLines.text(LoadStep.class, "load-cib.sh"));
 		return script.finish(Procedure.LOAD_CIB);
 	}
 
@@ -60,13 +57,5 @@ final class LoadStep {
 	private static String pattern(String variable, List<String> names) {
 		String any = names.isEmpty() ? " " : String.join("|", names).replaceAll("[.+]", "[$0]").replace("*", ".*");
 		return "\t" + variable + " = \"^(" + any + ")$\"\n";
-	}
-
-	private static String resource(String name) {
-		try (InputStream in = LoadStep.class.getResourceAsStream(name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

@@ -70,11 +70,6 @@ public final class ParsedConfig {
 		return Objects.requireNonNullElse(comments.remove(List.of(element, attribute)), List.of());
 	}
 
-	/** With keys such as {@code primitive vip > params > ip}. Only for a tree that has not been changed. */
-	public List<NativeFact> facts() {
-		return facts(Set.of());
-	}
-
 	/** @param state elements that are no configuration. Their keys begin with "status", and the others' are as without them. */
 	public List<NativeFact> facts(Set<ConfigElement> state) {
 		List<NativeFact> facts = new ArrayList<>();

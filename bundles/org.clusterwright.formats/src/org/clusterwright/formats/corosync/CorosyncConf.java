@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -108,7 +109,7 @@ public final class CorosyncConf implements EditableFormat, ImportableFormat {
 
 	@Override
 	public List<NativeFact> facts(String path, String text) {
-		return CorosyncParser.parse(text).facts();
+		return CorosyncParser.parse(text).facts(Set.of());
 	}
 
 	@Override

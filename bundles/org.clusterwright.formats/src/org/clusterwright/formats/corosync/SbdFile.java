@@ -194,11 +194,7 @@ public final class SbdFile implements ImportableFormat {
 		return "the longest timeout counts, and otherwise the first file";
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// The package brings the file, so only the finished CIB tells whether it is in use.
-	}
-
+	/** The package brings the file, so only the finished CIB tells whether it is in use. */
 	@Override
 	public void complete(List<FoundFile> files, DesignDraft draft) {
 		new SbdImport(files, draft).run();

@@ -76,14 +76,14 @@ final class DrbdEdits {
 		List<NativeDiff> differences = NativeDiff.of(before.lines(), now.lines(), (b, a) -> b.key().endsWith("/{") && a.key().endsWith("/{"), l -> l.key().equals(bodyEnd) || raw.of(l).isPresent());
 		List<NativeChange> changes = new ArrayList<>();
 		for (NativeDiff difference : differences) {
-			changes.add(raw.way(difference).map(w -> change(place(difference), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
+			changes.add(raw.way(difference).map(w -> change(difference.place(places), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
 					.orElseGet(() -> change(difference, differences)));
 		}
 		return changes;
 	}
 
 	private NativeChange change(NativeDiff difference, List<NativeDiff> all) {
-		Place place = place(difference);
+		Place place = difference.place(places);
 		return switch (difference) {
 			case NativeDiff.Changed c -> changed(place, c);
 			case NativeDiff.Removed r -> removed(place, r.before(), all);
@@ -263,14 +263,6 @@ final class DrbdEdits {
 	private Origin origin(NativeLine line) {
 		int at = before.statement(line).filter(s -> !s.words().isEmpty()).map(s -> s.words().get(0).offset()).orElse(line.offset());
 		return file.content().originAt(at).orElseThrow();
-	}
-
-	private Place place(NativeDiff difference) {
-		return switch (difference) {
-			case NativeDiff.Changed c -> places.place(c.after().offset(), c.after().source().stripTrailing().length());
-			case NativeDiff.Added a -> places.place(a.after().offset(), a.after().source().stripTrailing().length());
-			case NativeDiff.Removed r -> places.place(r.at(), 0);
-		};
 	}
 
 	private static NativeChange change(Place place, List<DesignChange> ways, String refusal, Optional<EObject> element) {

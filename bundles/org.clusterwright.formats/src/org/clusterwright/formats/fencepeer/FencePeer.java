@@ -1,9 +1,5 @@
 package org.clusterwright.formats.fencepeer;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,11 +17,12 @@ import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicaHost;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.stack.rhcs3.Rhcs3;
+import org.clusterwright.model.text.DataLines;
 
 /** The fence-peer handler of DRBD: our own script with the table of this cluster's nodes in it. Its contract is in the script's head. */
 public final class FencePeer implements NativeFormat {
 	private static final String TABLE = "# @table\n";
-	private static final String SCRIPT = script();
+	private static final String SCRIPT = DataLines.text(FencePeer.class, "obliterate-peer.sh");
 
 	@Override
 	public List<NativeFile> generate(EffectiveCluster cluster) {
@@ -49,13 +46,5 @@ public final class FencePeer implements NativeFormat {
 	private static String drbdNames(Replication replication, EffectiveNode node) {
 		Stream<Effective<String>> peers = replication.resources().stream().flatMap(r -> r.hosts().stream()).filter(h -> h.node().equals(node)).map(ReplicaHost::name);
 		return Stream.concat(Stream.of(node.uname()), peers).map(n -> ShellWords.quote(n.value())).distinct().collect(Collectors.joining(" | "));
-	}
-
-	private static String script() {
-		try (InputStream in = FencePeer.class.getResourceAsStream("obliterate-peer.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

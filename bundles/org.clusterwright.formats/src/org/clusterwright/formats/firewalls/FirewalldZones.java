@@ -86,15 +86,11 @@ public final class FirewalldZones implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Which ports the design opens anyway is known only after all other formats have finished.
-	}
-
-	@Override
 	public void missing(DesignDraft draft) {
 		new RuleImport(this, draft).addNone();
 	}
 
+	/** Which ports the design opens anyway is known only after all other formats have finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);

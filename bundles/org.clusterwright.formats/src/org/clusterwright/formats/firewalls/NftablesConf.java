@@ -152,15 +152,11 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Which ports the design opens anyway is known only after all other formats have finished.
-	}
-
-	@Override
 	public void missing(DesignDraft draft) {
 		new RuleImport(this, draft).addNone();
 	}
 
+	/** Which ports the design opens anyway is known only after all other formats have finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		RuleImport rules = new RuleImport(this, draft);

@@ -35,11 +35,6 @@ public final class InstallSources implements ImportableFormat {
 		return "virt-install";
 	}
 
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
-	}
-
 	/** Only the arguments: a comparison never contains anything to run. */
 	@Override
 	public List<NativeFile> compared(EffectiveCluster cluster) {
@@ -82,11 +77,7 @@ public final class InstallSources implements ImportableFormat {
 		}).toList();
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// The guests are created when their definitions are finished.
-	}
-
+	/** The guests are created when their definitions are finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		Map<String, String> found = new HashMap<>();

@@ -115,11 +115,7 @@ public final class LibvirtDomains implements EditableFormat, ImportableFormat {
 		return file.text().contains("<domain") && FoundElement.domain(new XmlParser().read(file.text()).tree()).isPresent();
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Guests refer to volumes, which are only complete once the storage formats have finished.
-	}
-
+	/** Guests refer to volumes, which are only complete once the storage formats have finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		new DomainImport(draft).read(files);

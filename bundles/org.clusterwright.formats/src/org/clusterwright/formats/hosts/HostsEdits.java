@@ -75,7 +75,7 @@ final class HostsEdits {
 		List<NativeChange> changes = new ArrayList<>();
 		List<NativeDiff> differences = NativeDiff.of(old, lines, this::isSameAddress, l -> raw.of(l).isPresent());
 		for (NativeDiff difference : differences) {
-			changes.add(raw.way(difference).map(w -> NativeChange.of(place(difference), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
+			changes.add(raw.way(difference).map(w -> NativeChange.of(difference.place(places), List.of(w), "The raw block cannot be changed this way.", Optional.empty()))
 					.orElseGet(() -> change(difference, differences)));
 		}
 		return changes;
@@ -117,7 +117,7 @@ final class HostsEdits {
 	}
 
 	private NativeChange change(NativeDiff difference, List<NativeDiff> all) {
-		Place place = place(difference);
+		Place place = difference.place(places);
 		return switch (difference) {
 			case NativeDiff.Changed c -> {
 				HostsTree.Entry was = before.get(c.before().offset());
@@ -330,14 +330,6 @@ final class HostsEdits {
 
 	private Origin origin(int offset) {
 		return file.content().originAt(offset).orElseGet(() -> new Origin.Default(cluster.design(), "hosts(5)"));
-	}
-
-	private Place place(NativeDiff difference) {
-		return switch (difference) {
-			case NativeDiff.Changed c -> places.place(c.after().offset(), c.after().source().stripTrailing().length());
-			case NativeDiff.Added a -> places.place(a.after().offset(), a.after().source().stripTrailing().length());
-			case NativeDiff.Removed r -> places.place(r.at(), 0);
-		};
 	}
 
 	private static NativeChange change(Place place, List<DesignChange> ways, String refusal, Optional<EObject> element) {

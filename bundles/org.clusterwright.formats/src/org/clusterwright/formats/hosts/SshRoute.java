@@ -3,14 +3,12 @@ package org.clusterwright.formats.hosts;
 import java.util.List;
 import java.util.Optional;
 
-import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.model.catalog.SshHop;
 import org.clusterwright.model.edit.Parameters;
-import org.clusterwright.model.effective.EffectiveCluster;
 
 /** The way by which an import has reached a node, so that the design's commands reach it too. No node has this file. */
 public final class SshRoute implements ImportableFormat {
@@ -26,11 +24,6 @@ public final class SshRoute implements ImportableFormat {
 	@Override
 	public String id() {
 		return "ssh-route";
-	}
-
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
 	}
 
 	@Override

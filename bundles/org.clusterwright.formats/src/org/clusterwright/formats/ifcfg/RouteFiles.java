@@ -144,11 +144,7 @@ public final class RouteFiles implements EditableFormat, ImportableFormat {
 		return RouteLine.all(text, device(name)).stream().map(r -> new NativeFact(name + " " + r.text(), "", r.offset(), r.length())).toList();
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Networks only get their IPv6 subnets when the ifcfg files are finished.
-	}
-
+	/** Networks only get their IPv6 subnets when the ifcfg files are finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		files.stream().collect(Collectors.groupingBy(f -> fileName(f.path(), f.text()), TreeMap::new, Collectors.toList())).forEach((name, same) -> {

@@ -11,6 +11,12 @@ public interface ImportableFormat extends NativeFormat {
 	/** A stable short name: {@code cluster.conf}, {@code ifcfg}. */
 	String id();
 
+	/** Nothing, for a format that only describes a node. */
+	@Override
+	default List<NativeFile> generate(EffectiveCluster cluster) {
+		return List.of();
+	}
+
 	/** Whether a file in a folder or archive is worth reading, judging by its path on the node. */
 	boolean wants(String path);
 
@@ -33,7 +39,8 @@ public interface ImportableFormat extends NativeFormat {
 	}
 
 	/** Adds what the files say to the draft. */
-	void read(List<FoundFile> files, DesignDraft draft);
+	default void read(List<FoundFile> files, DesignDraft draft) {
+	}
 
 	/** Does what has to wait until all formats have read their files. Called in reverse order. */
 	default void finish(List<FoundFile> files, DesignDraft draft) {

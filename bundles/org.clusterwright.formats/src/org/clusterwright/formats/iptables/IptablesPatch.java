@@ -240,11 +240,7 @@ public final class IptablesPatch implements EditableFormat, ImportableFormat {
 		return true;
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Which ports the design opens anyway is only known once all other formats have finished.
-	}
-
+	/** Which ports the design opens anyway is only known once all other formats have finished. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		new IptablesImport(draft).read(files);

@@ -2,10 +2,6 @@ package org.clusterwright.formats.lvm;
 
 import static org.clusterwright.formats.lvm.LvmSetting.quote;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -25,6 +21,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.text.DataLines;
 
 /** /etc/lvm/lvm.conf: an awk program that sets a few settings in the file that the node has, and leaves every other byte of it alone. */
 public final class LvmConf implements EditableFormat, ImportableFormat {
@@ -127,10 +124,6 @@ public final class LvmConf implements EditableFormat, ImportableFormat {
 	}
 
 	static String resource(String name) {
-		try (InputStream in = LvmConf.class.getResourceAsStream(name)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(LvmConf.class, name);
 	}
 }

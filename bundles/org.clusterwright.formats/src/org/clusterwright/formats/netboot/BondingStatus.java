@@ -40,11 +40,6 @@ public final class BondingStatus implements ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
-	}
-
-	@Override
 	public List<NativeFile> compared(EffectiveCluster cluster) {
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

@@ -28,11 +28,6 @@ public final class SystemRelease implements ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
-	}
-
-	@Override
 	public List<NativeFile> compared(EffectiveCluster cluster) {
 		return Settings.text(cluster.design(), "release").stream().<NativeFile>map(r -> new NativeFile.Whole(new NativePath("/.clusterwright/release"), 0644, NativeSyntax.PLAIN,
 				new TracedWriter().line(r.origin(), "Enterprise Linux release " + r.value()).finish(), Optional.empty())).toList();

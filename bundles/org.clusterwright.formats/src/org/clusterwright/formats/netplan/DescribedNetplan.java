@@ -2,14 +2,12 @@ package org.clusterwright.formats.netplan;
 
 import java.util.List;
 
-import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ifcfg.DeviceDescription;
 import org.clusterwright.formats.imports.ConfiguredInterface;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
-import org.clusterwright.model.effective.EffectiveCluster;
 
 /** Reads netplan's NICs, bonds and networks for a system without a stack, whose network files are never generated. */
 public final class DescribedNetplan implements ImportableFormat {
@@ -18,11 +16,6 @@ public final class DescribedNetplan implements ImportableFormat {
 	@Override
 	public String id() {
 		return netplan.id();
-	}
-
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
 	}
 
 	@Override

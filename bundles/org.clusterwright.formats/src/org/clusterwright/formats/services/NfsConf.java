@@ -72,11 +72,7 @@ public final class NfsConf implements ImportableFormat {
 		return IniParser.entries(text).stream().map(l -> l.fact(l.name(), l.value())).toList();
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Whether a service needs these ports anyway is known only at the end.
-	}
-
+	/** Whether a service needs these ports anyway is known only at the end. */
 	@Override
 	public void finish(List<FoundFile> files, DesignDraft draft) {
 		IniParser.entries(files.getFirst().text()).stream().filter(l -> KEYS.contains(l.name()) && ValueType.number(1, 65_535).accepts(l.value()))

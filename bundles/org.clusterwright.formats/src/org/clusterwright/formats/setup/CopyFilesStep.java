@@ -9,10 +9,10 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeFormat;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.DataLines;
 
 /** The step that keeps a new file system from hiding files, and a removed one from uncovering stale ones. */
 public final class CopyFilesStep implements NativeFormat {

@@ -4,14 +4,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportableFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.edit.Parameters;
-import org.clusterwright.model.effective.EffectiveCluster;
 
 /** Whether the nodes start the cluster at boot, from {@code systemctl list-unit-files}. A sosreport has it too. */
 public final class EnabledUnits implements ImportableFormat {
@@ -21,11 +19,6 @@ public final class EnabledUnits implements ImportableFormat {
 	@Override
 	public String id() {
 		return "enabled-units";
-	}
-
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
 	}
 
 	@Override

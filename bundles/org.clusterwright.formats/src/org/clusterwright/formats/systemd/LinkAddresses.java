@@ -6,7 +6,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.NativeValues;
 import org.clusterwright.formats.ifcfg.NetworkStatements;
 import org.clusterwright.formats.imports.DesignDraft;
@@ -20,7 +19,6 @@ import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Mac;
@@ -50,11 +48,6 @@ public final class LinkAddresses implements ImportableFormat {
 	@Override
 	public String id() {
 		return "link-addresses";
-	}
-
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return List.of();
 	}
 
 	@Override
@@ -88,11 +81,7 @@ public final class LinkAddresses implements ImportableFormat {
 		return true;
 	}
 
-	@Override
-	public void read(List<FoundFile> files, DesignDraft draft) {
-		// Which NICs the design has is known only at the end.
-	}
-
+	/** Which NICs the design has is known only at the end. */
 	@Override
 	public void complete(List<FoundFile> files, DesignDraft draft) {
 		for (Node node : Statements.all(draft.design(), Node.class)) {

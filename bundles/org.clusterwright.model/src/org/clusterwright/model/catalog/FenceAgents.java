@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
+import org.clusterwright.model.text.DataLines;
+
 /** The fence agents that are known, from {@code fence-agents.txt} beside this class, and which of them and of their parameters a stack has. */
 public final class FenceAgents {
 	private static final long YEAR = 366L * 86_400;

@@ -6,7 +6,6 @@ import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.Counts;
 import org.clusterwright.model.values.Duration;
-import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.PortRange;
 import org.clusterwright.model.values.Rate;
 import org.clusterwright.model.values.Size;
@@ -47,7 +46,6 @@ public sealed interface ValueType {
 				case Ip x -> text;
 				case Subnet x -> text;
 				case Form x -> text;
-				case Hardware x -> text;
 				case Path x -> text;
 				case Written x -> text;
 				case Ports x -> text;
@@ -238,18 +236,6 @@ public sealed interface ValueType {
 			if (!text.matches(regex)) {
 				throw new IllegalArgumentException("'" + text + "' is not " + describe);
 			}
-		}
-	}
-
-	record Hardware() implements ValueType {
-		@Override
-		public void check(String text) {
-			Mac.parse(text);
-		}
-
-		@Override
-		public String describe() {
-			return "a MAC address";
 		}
 	}
 

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.values.Spelling;
 
 /**

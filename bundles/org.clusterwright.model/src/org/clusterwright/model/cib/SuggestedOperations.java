@@ -1,9 +1,5 @@
 package org.clusterwright.model.cib;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -15,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.text.CibValues;
+import org.clusterwright.model.text.DataLines;
 
 /**
  * The operations that pcs gives a new resource, which {@code op defaults} stands for. Designs depend on the lines of
@@ -30,12 +27,9 @@ public final class SuggestedOperations {
 	}
 
 	private static Map<String, String> load() {
-		try (InputStream in = SuggestedOperations.class.getResourceAsStream("pcs-operations.txt")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#"))
-					.map(line -> (line + " ").split(" ", 2)).collect(Collectors.toMap(w -> w[0], w -> w[1].strip()));
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(SuggestedOperations.class, "pcs-operations.txt").lines()
+				.filter(line -> !line.startsWith("#"))
+				.map(line -> (line + " ").split(" ", 2)).collect(Collectors.toMap(w -> w[0], w -> w[1].strip()));
 	}
 
 	/** The OCF agents, and the other classes, that have any. */

@@ -1,15 +1,13 @@
 package org.clusterwright.model.config;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.text.DataLines;
 
 /**
  * The elements that a file can have, and what a {@code configure} block calls them. Each line of the table has five columns: the tag; its word in a design,
@@ -43,11 +41,7 @@ public final class Vocabulary {
 	private final Map<String, Map<String, List<Kind>>> paths = new HashMap<>();
 
 	Vocabulary(String table) {
-		try (InputStream in = Vocabulary.class.getResourceAsStream(table)) {
-			new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(l -> !l.isBlank() && !l.startsWith("#")).forEach(this::read);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		DataLines.of(Vocabulary.class, table).forEach(this::read);
 		kinds.values().forEach(kind -> paths.put(kind.tag(), pathsFrom(kind)));
 	}
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.text.AgentFlags;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.values.PortRange;
 
 /**

@@ -99,10 +99,6 @@ public interface Failover {
 	record Placement(Function<EffectiveNode, List<EffectiveService>> services,
 			Function<ReplicatedResource, List<EffectiveNode>> primaries,
 			Function<String, List<EffectiveNode>> running, Function<String, List<EffectiveNode>> promoted) {
-		public Placement(Function<EffectiveNode, List<EffectiveService>> services,
-				Function<ReplicatedResource, List<EffectiveNode>> primaries) {
-			this(services, primaries, id -> List.of(), id -> List.of());
-		}
 	}
 
 	/** The same for the partition that does the fencing, if that matters to the stack. */

@@ -31,7 +31,9 @@ public interface LvmConfiguration {
 	Optional<Effective<List<String>>> volumeList();
 
 	/** Whether it is known which groups a node needs at boot: written, or the design says what the system is on. A group that is missing there keeps the node from booting. */
-	boolean knowsLocalGroups();
+	default boolean knowsLocalGroups() {
+		return filterIsClosed() || volumeList().isPresent();
+	}
 
 	/** Whether a volume group is shared by the nodes. */
 	boolean clustered();

@@ -13,10 +13,6 @@ import java.util.regex.Pattern;
  */
 public record NetworkDialect(String program, Naming naming, boolean fullNameFirst, Pattern ethtool, String optionSyntax,
 		boolean hasProfiles) {
-	public NetworkDialect(String program, Naming naming, boolean fullNameFirst, Pattern ethtool) {
-		this(program, naming, fullNameFirst, ethtool, "", false);
-	}
-
 	/** How a NIC with a known MAC address gets its name. */
 	public enum Naming {
 		/** A udev rule assigns any name, even one of the kernel's. */

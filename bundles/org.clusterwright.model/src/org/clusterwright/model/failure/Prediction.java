@@ -24,14 +24,6 @@ import org.clusterwright.model.effective.EffectiveNode;
 public record Prediction(List<Part> failed, Verdict verdict, String summary, Rack rack, List<EffectiveNode> quorate, OptionalLong lostAt, List<Fence> fences,
 		List<EffectiveNode> race, List<EffectiveNode> unfenceable, List<Replica> replicas, List<Fate> services, List<Step> timeline, List<String> unknowns,
 		List<String> assumptions, List<PlacedResource> resources) {
-	/** Without assumptions and resources. */
-	public Prediction(List<Part> failed, Verdict verdict, String summary, Rack rack, List<EffectiveNode> quorate,
-			OptionalLong lostAt, List<Fence> fences, List<EffectiveNode> race, List<EffectiveNode> unfenceable,
-			List<Replica> replicas, List<Fate> services, List<Step> timeline, List<String> unknowns) {
-		this(failed, verdict, summary, rack, quorate, lostAt, fences, race, unfenceable, replicas, services, timeline,
-				unknowns, List.of(), List.of());
-	}
-
 	/** Until the last thing has happened. */
 	public long millis() {
 		return timeline.isEmpty() ? 0 : timeline.getLast().atMillis();
@@ -75,6 +67,6 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 	/** Ends it before a topic, from which on not even a bad outcome is certain. */
 	Prediction unknownFrom(Step.Topic topic, String why) {
 		List<Step> known = timeline.stream().filter(step -> step.topic().compareTo(topic) < 0).toList();
-		return new Prediction(failed, Verdict.UNKNOWN, why, rack, quorate, lostAt, List.of(), List.of(), List.of(), List.of(), List.of(), known, List.of(why));
+		return new Prediction(failed, Verdict.UNKNOWN, why, rack, quorate, lostAt, List.of(), List.of(), List.of(), List.of(), List.of(), known, List.of(why), List.of(), List.of());
 	}
 }

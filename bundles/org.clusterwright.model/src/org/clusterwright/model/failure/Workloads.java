@@ -137,7 +137,7 @@ final class Workloads {
 		return schedule.map(known -> new Failover.Placement(this::on, this::primaries,
 				id -> known.nodes(known.before.running().getOrDefault(id, List.of())),
 				id -> known.nodes(known.before.promoted().getOrDefault(id, List.of()))))
-				.orElseGet(() -> new Failover.Placement(this::on, this::primaries));
+				.orElseGet(() -> new Failover.Placement(this::on, this::primaries, id -> List.of(), id -> List.of()));
 	}
 
 	List<Load> all() {

@@ -1,15 +1,13 @@
 package org.clusterwright.model.findings;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+
+import org.clusterwright.model.text.DataLines;
 
 /** The explanations of all findings, from {@code explanations.txt} beside this class; read when first asked. */
 public final class Explanations {
@@ -34,20 +32,16 @@ public final class Explanations {
 	private static Map<String, Map<String, String>> read() {
 		Map<String, Map<String, String>> found = new LinkedHashMap<>();
 		Map<String, String> current = new HashMap<>();
-		try (InputStream in = Explanations.class.getResourceAsStream("explanations.txt")) {
-			for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(l -> !l.startsWith("#") && !l.isBlank()).toList()) {
-				if (line.startsWith("[")) {
-					current = new HashMap<>();
-					if (found.put(line.substring(1, line.indexOf(']')), current) != null) {
-						throw new IllegalStateException("explained twice: " + line);
-					}
-				} else {
-					int colon = line.indexOf(": ");
-					current.put(line.substring(0, colon), line.substring(colon + 2));
+		for (String line : DataLines.of(Explanations.class, "explanations.txt")) {
+			if (line.startsWith("[")) {
+				current = new HashMap<>();
+				if (found.put(line.substring(1, line.indexOf(']')), current) != null) {
+					throw new IllegalStateException("explained twice: " + line);
 				}
+			} else {
+				int colon = line.indexOf(": ");
+				current.put(line.substring(0, colon), line.substring(colon + 2));
 			}
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
 		}
 		return found;
 	}

@@ -1,10 +1,8 @@
 package org.clusterwright.model.findings;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.text.MessageFormat;
 import java.util.List;
 import java.util.Locale;
@@ -13,10 +11,12 @@ import java.util.MissingResourceException;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.clusterwright.model.text.DataLines;
+
 /** The messages of the findings, from {@code messages.properties} beside this class, keyed by code. */
 public final class FindingTexts {
 	/** A run needs few of them, so each line is parsed when it is first asked for. */
-	private static final String TEXTS = read();
+	private static final String TEXTS = DataLines.text(FindingTexts.class, "messages.properties") + "\n";
 
 	private static final Map<Code, MessageFormat> FORMATS = new ConcurrentHashMap<>();
 
@@ -51,13 +51,5 @@ public final class FindingTexts {
 			throw new UncheckedIOException(e);
 		}
 		return texts;
-	}
-
-	private static String read() {
-		try (InputStream in = FindingTexts.class.getResourceAsStream("messages.properties")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8) + "\n";
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 }

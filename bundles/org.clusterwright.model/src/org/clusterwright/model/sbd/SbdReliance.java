@@ -1,12 +1,15 @@
 package org.clusterwright.model.sbd;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 import org.clusterwright.model.constraints.FencingProperties;
+import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.text.CibValues;
 
 /**
@@ -46,5 +49,14 @@ public record SbdReliance(OptionalLong fenceTimeout, long watchdogWait) {
 	/** Whether the survivors would go on before the watchdog has fired. */
 	public boolean outruns(long watchdog) {
 		return watchdogWait > 0 && watchdogWait < watchdog;
+	}
+
+	public static SbdReliance of(ResourceGraph cib) {
+		Map<String, String> properties = new HashMap<>();
+		for (String name : List.of(FENCE_TIMEOUT, WATCHDOG_WAIT)) {
+			cib.property(name).ifPresent(value -> properties.put(name, value.value()));
+		}
+		return of(properties, cib.fencing().devices().stream()
+				.filter(device -> isAgent(device.agent())).map(StonithDevice::parameters).toList());
 	}
 }

@@ -1,5 +1,6 @@
 package org.clusterwright.model.text;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -15,5 +16,19 @@ public final class WordList {
 			return String.join("", words);
 		}
 		return String.join(", ", words.subList(0, words.size() - 1)) + " and " + words.getLast();
+	}
+
+	/** The first few, and how many more there are. */
+	public static String some(Collection<?> things, int most) {
+		List<Object> named = new ArrayList<>(things.stream().limit(most).toList());
+		if (things.size() > most) {
+			named.add(things.size() - most + " more");
+		}
+		return of(named);
+	}
+
+	/** Such as "1 node" or "2 nodes". */
+	public static String count(long number, String noun) {
+		return number + " " + noun + (number == 1 ? "" : "s");
 	}
 }

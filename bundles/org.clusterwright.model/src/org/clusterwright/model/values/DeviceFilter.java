@@ -32,10 +32,6 @@ public final class DeviceFilter {
 		return filter;
 	}
 
-	public boolean accepts(String device) {
-		return accepts(List.of(device));
-	}
-
 	/** A device with several names is accepted if one of them is, or if no pattern matches any. */
 	public boolean accepts(List<String> names) {
 		List<Boolean> decisions = names.stream().flatMap(n -> decision(n).stream()).toList();

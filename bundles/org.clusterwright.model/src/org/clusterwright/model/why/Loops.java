@@ -1,6 +1,5 @@
 package org.clusterwright.model.why;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,21 +57,15 @@ final class Loops {
 			constraints.add(order.constraint().id());
 		}
 		String first = members.iterator().next().id();
-		found.add(Blocker.of(BlockKind.ORDER_LOOP, first, "").with(constraints.iterator().next(), named(members)
-				+ (members.size() == 1 ? " waits for itself (" : " wait for each other (") + named(constraints) + ")"));
+		found.add(Blocker.of(BlockKind.ORDER_LOOP, first, "")
+				.with(constraints.iterator().next(), WordList.some(members, MOST_NAMED)
+				+ (members.size() == 1 ? " waits for itself (" : " wait for each other (")
+				+ WordList.some(constraints, MOST_NAMED) + ")"));
 		if (members.stream().anyMatch(member -> member.top() == resource.top())) {
 			return found;
 		}
 		Dependencies.Found behind = new Dependencies.Found();
 		behind.add(found, resource + " comes after " + first);
 		return behind;
-	}
-
-	private static String named(Set<?> all) {
-		List<String> names = new ArrayList<>(all.stream().limit(MOST_NAMED).map(Object::toString).toList());
-		if (all.size() > MOST_NAMED) {
-			names.add(all.size() - MOST_NAMED + " more");
-		}
-		return WordList.of(names);
 	}
 }

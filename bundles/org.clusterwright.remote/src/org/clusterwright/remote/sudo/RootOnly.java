@@ -1,10 +1,8 @@
 package org.clusterwright.remote.sudo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.text.DataLines;
 
 /** Keeps a script that only reads from running a program that another account of the node can change. */
 public final class RootOnly {
@@ -18,12 +16,8 @@ public final class RootOnly {
 
 	/** Without comments, since they are sent with every command. */
 	private static String functions() {
-		try (InputStream in = RootOnly.class.getResourceAsStream("root-only.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
-					.filter(line -> !line.matches(" *# (?!shellcheck disable).*"))
-					.collect(Collectors.joining("\n", "", "\n"));
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(RootOnly.class, "root-only.sh").lines()
+				.filter(line -> !line.matches(" *# (?!shellcheck disable).*"))
+				.collect(Collectors.joining("\n", "", "\n"));
 	}
 }

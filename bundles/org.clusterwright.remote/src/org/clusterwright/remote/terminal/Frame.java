@@ -220,11 +220,6 @@ public final class Frame {
 		return new Place(lines[row], cells[row] + Math.clamp(x, 0, columns));
 	}
 
-	/** The place of a cell that is there, the next one if need be: what the corner of a block is. */
-	public Place cell(int x, int y) {
-		return place(Math.min(x, columns - 1), y);
-	}
-
 	/** The row that shows a place, or -1. */
 	public int row(Place place) {
 		for (int y = rows.length - 1; y >= 0; y--) {

@@ -149,12 +149,6 @@ public final class Terminal {
 		}
 	}
 
-	/** As switched off and on, for a program that left a mess; what scrolled away stays. */
-	public void reset() {
-		byte[] reset = "\u0018\u001bc".getBytes(StandardCharsets.US_ASCII);
-		feed(reset, 0, reset.length);
-	}
-
 	/** Forgets what scrolled away. */
 	public void forgetPast() {
 		lock.lock();

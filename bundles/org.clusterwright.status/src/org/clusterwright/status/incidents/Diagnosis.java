@@ -30,7 +30,8 @@ import org.clusterwright.status.state.NodeCondition;
 public record Diagnosis(List<String> standing, List<IncidentVerdict> verdicts, List<IncidentVerdict.Quote> unusual,
 		String unusualAdvice, List<ResourceStart> starts, List<String> down, List<String> stopped,
 		Map<String, NodeCondition> nodes, Gaps gaps, List<Move> moves) {
-	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of());
+	public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), List.of(), "", List.of(), List.of(),
+			List.of(), Map.of(), Gaps.NONE, List.of());
 	/** A log without dates counts from 1970. */
 	private static final long UNDATED_MILLIS = 10 * 365 * 86_400_000L;
 	private static final long FOLLOWS_MILLIS = 600_000;
@@ -42,10 +43,6 @@ public record Diagnosis(List<String> standing, List<IncidentVerdict> verdicts, L
 	 */
 	public record Gaps(int unreadLines, int unlistedInstances) {
 		public static final Gaps NONE = new Gaps(0, 0);
-	}
-
-	public Diagnosis(List<String> standing, List<IncidentVerdict> verdicts, List<IncidentVerdict.Quote> unusual) {
-		this(standing, verdicts, unusual, "", List.of(), List.of(), List.of(), Map.of(), Gaps.NONE, List.of());
 	}
 
 	/** With another sentence about how things stand, such as on what could not be read. */

@@ -1,9 +1,5 @@
 package org.clusterwright.status.incidents;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
+import org.clusterwright.model.text.DataLines;
 
 /** The part that a kind of event plays in verdicts. {@code faults.txt} lists them, and explains the traits. */
 record EventRole(String kind, Set<Trait> traits, List<String> ends) {
@@ -74,13 +72,8 @@ record EventRole(String kind, Set<Trait> traits, List<String> ends) {
 	}
 
 	private static Map<String, EventRole> read() {
-		try (InputStream in = EventRole.class.getResourceAsStream("faults.txt")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
-					.filter(line -> !line.isBlank() && !line.startsWith("#")).map(line -> List.of(line.split(" +")))
-					.collect(Collectors.toMap(List::getFirst, EventRole::parse));
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.of(EventRole.class, "faults.txt").stream().map(line -> List.of(line.split(" +")))
+				.collect(Collectors.toMap(List::getFirst, EventRole::parse));
 	}
 
 	private static EventRole parse(List<String> words) {

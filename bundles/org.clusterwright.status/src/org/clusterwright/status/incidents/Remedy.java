@@ -1,15 +1,13 @@
 package org.clusterwright.status.incidents;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.text.DataLines;
 
 /**
  * The next step for an error that no rule knows, from {@code remedies.txt}.
@@ -41,12 +39,8 @@ record Remedy(Pattern phrases, List<String> actions, String advice, boolean prot
 	}
 
 	private static List<Remedy> read() {
-		try (InputStream in = Remedy.class.getResourceAsStream("remedies.txt")) {
-			String[] blocks = new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n");
-			return Stream.concat(parse(blocks[1], true).stream(), parse(blocks[2], false).stream()).toList();
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		String[] blocks = DataLines.text(Remedy.class, "remedies.txt").split("\n\n");
+		return Stream.concat(parse(blocks[1], true).stream(), parse(blocks[2], false).stream()).toList();
 	}
 
 	private static List<Remedy> parse(String block, boolean protectsData) {

@@ -65,11 +65,6 @@ public final class Verdicts {
 		verdicts.sort(Comparator.comparingLong(each -> blocking.getOrDefault(each, each.time())));
 	}
 
-	/** Of all the evidence, without a configuration. */
-	public static Diagnosis of(LogEvidence evidence) {
-		return of(evidence, Optional.empty(), Long.MIN_VALUE, Long.MAX_VALUE);
-	}
-
 	/** Only the incidents that reach into a time. All lines count as their evidence. */
 	public static Diagnosis of(LogEvidence evidence, Optional<Configuration> configuration, long since, long until) {
 		return of(new EvidenceSet(evidence, configuration, since, until));

@@ -1,8 +1,5 @@
 package org.clusterwright.status.logs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,6 +11,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
+import org.clusterwright.model.text.DataLines;
 
 /** Which messages of which programs are events of the cluster: {@code events.txt}, read. */
 public final class EventRules {
@@ -125,11 +124,7 @@ public final class EventRules {
 	private static EventRules read(String leftOut) {
 		EventRules read = new EventRules();
 		for (String file : List.of("history.txt", "events.txt")) {
-			try (InputStream in = EventRules.class.getResourceAsStream(file)) {
-				addAll(read, new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\n[" + leftOut + "]", "\n[]").lines().toList());
-			} catch (IOException e) {
-				throw new UncheckedIOException(e);
-			}
+			addAll(read, DataLines.text(EventRules.class, file).replace("\n[" + leftOut + "]", "\n[]").lines().toList());
 		}
 		return read;
 	}

@@ -12,8 +12,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.clusterwright.remote.BlockInput;
+
 /** What journalctl writes as verbose, export, json-pretty, json-seq or json-sse, as it writes json. */
-final class JournalEntries extends InputStream {
+final class JournalEntries extends BlockInput {
 	static final int HEAD = 512;
 	private static final int LONGEST = 1 << 20;
 	private static final Pattern START = Pattern.compile("__CURSOR=|__REALTIME_TIMESTAMP=|\\{\r?\n\t\"|\u001e\\{\""
@@ -39,12 +41,6 @@ final class JournalEntries extends InputStream {
 
 	static boolean isOne(byte[] head) {
 		return START.matcher(new String(head, StandardCharsets.UTF_8)).lookingAt();
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 	}
 
 	@Override

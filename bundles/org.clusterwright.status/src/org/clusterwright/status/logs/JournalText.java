@@ -13,13 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import org.clusterwright.remote.BlockInput;
 import org.clusterwright.remote.FollowedLog;
 
 /**
  * What {@code journalctl -o json} writes, as lines of syslog with the severity in front ({@code <4>}), which only the journal keeps. Any other text stays as it is. Half a line at a lost
  * connection is dropped; it comes again.
  */
-public final class JournalText extends InputStream {
+public final class JournalText extends BlockInput {
 	private static final int LONGEST = 1 << 20;
 
 	private final InputStream source;
@@ -42,12 +43,6 @@ public final class JournalText extends InputStream {
 	/** Whether a log that begins like this is one. */
 	static boolean isJournal(byte[] head) {
 		return head.length > 1 && head[0] == '{' && head[1] == '"';
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 	}
 
 	@Override

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.Queue;
 import java.util.function.Supplier;
 
+import org.clusterwright.remote.BlockInput;
+
 /** The text of one log: its own file where it has a plain one, else a copy that is deleted at the end. Read, not mapped: a log that is truncated under a mapping breaks its reader. */
 final class LogText implements Closeable {
 	private final FileChannel channel;
@@ -69,7 +71,7 @@ final class LogText implements Closeable {
 		channel.close();
 	}
 
-	private final class Keeping extends InputStream {
+	private final class Keeping extends BlockInput {
 		private final InputStream in;
 		private final Supplier<String> gap;
 		private byte[] next = {};
@@ -80,12 +82,6 @@ final class LogText implements Closeable {
 		Keeping(InputStream in, Supplier<String> gap) {
 			this.in = in;
 			this.gap = gap;
-		}
-
-		@Override
-		public int read() throws IOException {
-			byte[] one = new byte[1];
-			return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 		}
 
 		@Override

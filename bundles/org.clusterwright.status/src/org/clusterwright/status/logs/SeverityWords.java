@@ -1,8 +1,5 @@
 package org.clusterwright.status.logs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -11,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+
+import org.clusterwright.model.text.DataLines;
 
 /** Guesses how bad a message is by the words of {@code severity.txt}. Since it reads every line of every log, it finds where words begin eight characters at a time. */
 final class SeverityWords {
@@ -52,16 +51,12 @@ final class SeverityWords {
 
 	private static SeverityWords read() {
 		List<Word> all = new ArrayList<>();
-		try (InputStream in = SeverityWords.class.getResourceAsStream("severity.txt")) {
-			for (String line : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().filter(l -> !l.startsWith("#")).toList()) {
-				int colon = line.indexOf(": ");
-				Severity severity = Severity.of(line.substring(0, colon)).orElseThrow();
-				for (String word : line.substring(colon + 2).split(", ")) {
-					all.add(new Word(folded(word.getBytes(StandardCharsets.US_ASCII)), severity));
-				}
+		for (String line : DataLines.text(SeverityWords.class, "severity.txt").lines().filter(l -> !l.startsWith("#")).toList()) {
+			int colon = line.indexOf(": ");
+			Severity severity = Severity.of(line.substring(0, colon)).orElseThrow();
+			for (String word : line.substring(colon + 2).split(", ")) {
+				all.add(new Word(folded(word.getBytes(StandardCharsets.US_ASCII)), severity));
 			}
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
 		}
 		all.sort(Comparator.comparingInt((Word w) -> w.text.length).reversed());
 		return new SeverityWords(all);

@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 import org.clusterwright.model.text.TextBytes;
+import org.clusterwright.remote.BlockInput;
 
 /**
  * A log that was saved from a terminal, pasted or converted, as plain lines of syslog. Its first lines decide whether a
  * log is one, so that the others are read at full speed.
  */
-final class UntidyLog extends InputStream {
+final class UntidyLog extends BlockInput {
 	static final int HEAD = 8192;
 	/** A shorter text may be a post, with log lines of any form anywhere in it. */
 	static final int POST = 1 << 16;
@@ -91,12 +92,6 @@ final class UntidyLog extends InputStream {
 
 	private static String plain(String saved) {
 		return LineForms.withoutColors(saved).replace("\ufeff", "").replace('\u00a0', ' ');
-	}
-
-	@Override
-	public int read() throws IOException {
-		byte[] one = new byte[1];
-		return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
 	}
 
 	@Override

@@ -133,9 +133,6 @@ public record CrmMon(boolean hasController, boolean hasQuorum, Map<String, Strin
 	 */
 	public record Failure(String key, String resource, String task, String node, String reason,
 			Map<String, String> attributes) {
-		public Failure(String key, String resource, String task, String node, String reason) {
-			this(key, resource, task, node, reason, Map.of());
-		}
 	}
 
 	/** How often a primitive has failed on a node, and after how many failures it may no longer run there. */

@@ -1,9 +1,5 @@
 package org.clusterwright.status.readers;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.model.effective.AgentNeeds;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.remote.sudo.RootOnly;
 
 /**
@@ -21,7 +18,7 @@ import org.clusterwright.remote.sudo.RootOnly;
  */
 public record DatabaseReplica(State state, String reason) {
 	/** Defines the shell function {@code replica_states}, whose output {@link #of} reads. */
-	public static final String FUNCTIONS = RootOnly.FUNCTIONS + functions();
+	public static final String FUNCTIONS = RootOnly.FUNCTIONS + DataLines.text(DatabaseReplica.class, "replicas.sh");
 
 	public static final DatabaseReplica CURRENT = new DatabaseReplica(State.CURRENT, "");
 	private static final DatabaseReplica UNASKED = notChecked("its node has not told of it");
@@ -39,14 +36,6 @@ public record DatabaseReplica(State state, String reason) {
 
 	public enum State {
 		CURRENT, STALE, NOT_CHECKED
-	}
-
-	private static String functions() {
-		try (InputStream in = DatabaseReplica.class.getResourceAsStream("replicas.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
 	}
 
 	/** The primitives that have a primary. DRBD is not among them, since the kernel tells of its copies. */

@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.status.readers.NodeMask;
 
 import com.google.gson.JsonArray;
@@ -59,7 +59,7 @@ public final class ReadinessCheck implements AutoCloseable {
 
 	/** Asks only about these primitives. */
 	public void askOnly(Collection<String> ids) {
-		request.add("only", ReadinessScript.array(ids));
+		request.add("only", JsonArrays.of(ids));
 	}
 
 	/** @param ports the TCP ports that a design names, by floating address, or by "RESOURCE ADDRESS" for a guest */
@@ -91,7 +91,7 @@ public final class ReadinessCheck implements AutoCloseable {
 			firsts.put(name, await(looks.get(nodes.get(name))));
 		}
 		// As texts, so that one node's answer cannot become a part of another's request.
-		JsonArray peers = ReadinessScript.array(firsts.values().stream()
+		JsonArray peers = JsonArrays.of(firsts.values().stream()
 				.flatMap(first -> NodeReadiness.rows(first, "shared", 1).stream()).map(row -> row[0]).toList());
 		Map<String, Future<String>> verdicts = new LinkedHashMap<>();
 		firsts.forEach(

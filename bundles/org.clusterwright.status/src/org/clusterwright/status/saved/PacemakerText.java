@@ -131,7 +131,8 @@ final class PacemakerText {
 						"stop-all-resources", "" + says("The cluster will keep all resources stopped"),
 						"stonith-enabled", "" + !says("stonith-enabled=false")),
 				List.copyOf(nodes.values()), List.copyOf(tops.values()), failures.stream()
-						.map(one -> new CrmMon.Failure("", one.resource(), one.task(), one.node(), "")).toList(),
+						.map(one -> new CrmMon.Failure("", one.resource(), one.task(), one.node(), "", Map.of()))
+						.toList(),
 				counts, Line.all(lines, BAN).map(ban -> new CrmMon.Ban(ban.group(1), ban.group(2), ban.group(4),
 						-CrmMon.INFINITY, ban.group(3) != null)).toList(), fencings), failures, lines, quotes, listing);
 	}

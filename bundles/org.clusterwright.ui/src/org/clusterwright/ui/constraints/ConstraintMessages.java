@@ -4,7 +4,6 @@ import org.eclipse.osgi.util.NLS;
 
 /** The texts about constraints. */
 public final class ConstraintMessages extends NLS {
-	public static String add;
 	public static String addLong;
 	public static String addRule;
 	public static String addSet;

@@ -1,11 +1,11 @@
 package org.clusterwright.ui.design;
 
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Link;
 
@@ -33,10 +33,9 @@ public final class DesignBar {
 		}
 		design = next instanceof WatchedDesign watched ? watched : null;
 		if (design != null) {
-			text.setText(NLS.bind(Messages.design_closed, design.name().replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a")));
+			text.setText(NLS.bind(Messages.design_closed, Controls.literal(design.name())));
 		}
-		text.setVisible(design != null);
-		((GridData) text.getLayoutData()).exclude = design == null;
+		Controls.show(text, design != null);
 		text.requestLayout();
 	}
 }

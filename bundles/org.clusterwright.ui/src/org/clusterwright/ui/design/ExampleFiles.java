@@ -1,10 +1,9 @@
 package org.clusterwright.ui.design;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+
+import org.clusterwright.model.text.DataLines;
+
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.wiring.BundleWiring;
 
@@ -26,10 +25,6 @@ public final class ExampleFiles {
 	}
 
 	public static String text(String id) {
-		try (InputStream in = ExampleFiles.class.getResourceAsStream("/" + FOLDER + id + EXTENSION)) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(ExampleFiles.class, "/" + FOLDER + id + EXTENSION);
 	}
 }

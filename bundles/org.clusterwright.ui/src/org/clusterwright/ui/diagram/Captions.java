@@ -8,6 +8,7 @@ import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
+import org.clusterwright.ui.Controls;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Point;
 import org.eclipse.swt.graphics.Rectangle;
@@ -65,12 +66,12 @@ final class Captions {
 	}
 
 	private static void paint(GC gc, Rectangle tag, String name, Palette.Paint paint) {
-		gc.setBackground(ScenePainter.color(paint.fill()));
+		gc.setBackground(Controls.color(paint.fill()));
 		gc.fillRoundRectangle(tag.x, tag.y, tag.width, tag.height, 2 * PADDING, 2 * PADDING);
 		gc.setLineWidth(1);
-		gc.setForeground(ScenePainter.color(paint.edge()));
+		gc.setForeground(Controls.color(paint.edge()));
 		gc.drawRoundRectangle(tag.x, tag.y, tag.width, tag.height, 2 * PADDING, 2 * PADDING);
-		gc.setForeground(ScenePainter.color(paint.text()));
+		gc.setForeground(Controls.color(paint.text()));
 		gc.drawString(name, tag.x + PADDING, tag.y, true);
 	}
 }

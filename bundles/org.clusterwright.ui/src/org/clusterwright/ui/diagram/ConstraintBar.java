@@ -11,6 +11,7 @@ import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.editing.constraints.ConstraintRow;
 import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.constraints.ConstraintCommands;
 import org.clusterwright.ui.constraints.ConstraintMessages;
 import org.clusterwright.ui.design.OpenDesign;
@@ -20,7 +21,6 @@ import org.eclipse.jface.action.IAction;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Menu;
 import org.eclipse.swt.widgets.MenuItem;
@@ -110,8 +110,7 @@ final class ConstraintBar extends Composite {
 	private void refresh() {
 		boolean offered = commands().isPresent();
 		if (offered != getVisible()) {
-			setVisible(offered);
-			((GridData) getLayoutData()).exclude = !offered;
+			Controls.show(this, offered);
 			requestLayout();
 		}
 		actions.stream().skip(1).forEach(action -> action.setEnabled(selected().filter(Box::isTag).isPresent()));

@@ -13,6 +13,7 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.core.files.FileReplacement;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.core.resources.IFile;
 import org.eclipse.core.resources.IResource;
@@ -56,8 +57,8 @@ public final class DiagramExport {
 	void fill(Menu menu) {
 		fillCopy(menu);
 		new MenuItem(menu, SWT.SEPARATOR);
-		item(menu, Messages.diagram_export, this::save);
-		item(menu, Messages.diagram_print, this::print);
+		Controls.item(menu, Messages.diagram_export, this::save);
+		Controls.item(menu, Messages.diagram_print, this::print);
 	}
 
 	void openCopyMenu() {
@@ -68,15 +69,9 @@ public final class DiagramExport {
 	}
 
 	private void fillCopy(Menu menu) {
-		item(menu, Messages.diagram_copySvg, () -> copy("svg"));
-		item(menu, Messages.diagram_copyPng, () -> copy("png"));
-		item(menu, Messages.diagram_copyText, () -> copy("txt"));
-	}
-
-	private static void item(Menu menu, String text, Runnable run) {
-		MenuItem item = new MenuItem(menu, SWT.PUSH);
-		item.setText(text);
-		item.addListener(SWT.Selection, e -> run.run());
+		Controls.item(menu, Messages.diagram_copySvg, () -> copy("svg"));
+		Controls.item(menu, Messages.diagram_copyPng, () -> copy("png"));
+		Controls.item(menu, Messages.diagram_copyText, () -> copy("txt"));
 	}
 
 	private Optional<Scene> scene() {

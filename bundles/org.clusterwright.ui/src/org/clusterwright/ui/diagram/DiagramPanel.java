@@ -17,6 +17,7 @@ import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -178,8 +179,7 @@ public final class DiagramPanel extends Composite {
 		tools.add(DiagramTool.of("zoom-100", Messages.diagram_full, IAction.AS_PUSH_BUTTON, a -> canvas.zoomTo(1)));
 		tools.add(new Separator());
 		IAction withLegend = DiagramTool.of("legend", Messages.diagram_legend, IAction.AS_CHECK_BOX, a -> {
-			legend.setVisible(a.isChecked());
-			((GridData) legend.getLayoutData()).exclude = !a.isChecked();
+			Controls.show(legend, a.isChecked());
 			layout();
 		});
 		withLegend.setChecked(legend.getVisible());
@@ -236,8 +236,7 @@ public final class DiagramPanel extends Composite {
 		boolean shows = hasNodes && live != null && withLive.isChecked() && predicted.isEmpty();
 		Optional<LiveState> over = shows ? Optional.of(live) : predicted;
 		if (liveLine.getVisible() != shows || ((GridData) liveLine.getLayoutData()).exclude == shows) {
-			liveLine.setVisible(shows);
-			((GridData) liveLine.getLayoutData()).exclude = !shows;
+			Controls.show(liveLine, shows);
 			layout();
 		}
 		if (drawn != null && canvas.scene().isPresent()) {
@@ -311,8 +310,7 @@ public final class DiagramPanel extends Composite {
 	private void filter(DiagramOptions next) {
 		if (!next.equals(options)) {
 			options = next;
-			filtered.setVisible(!next.equals(next.unfiltered()));
-			((GridData) filtered.getLayoutData()).exclude = !filtered.getVisible();
+			Controls.show(filtered, !next.equals(next.unfiltered()));
 			turn(kind);
 		}
 	}

@@ -10,6 +10,7 @@ import org.clusterwright.core.diagram.whatif.PartBoxes;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.model.failure.Phrases;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.OpenDesign;
 import org.clusterwright.ui.whatif.Scenario;
@@ -18,7 +19,6 @@ import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Link;
 import org.eclipse.swt.widgets.Menu;
@@ -118,16 +118,11 @@ final class FailureLayer {
 		}
 		forecast().ifPresent(f -> {
 			String moment = scenario.line().map(l -> Phrases.seconds(l.atMillis()) + ": " + l.text()).orElse(Forecast.label(f.verdict()) + ": " + f.summary());
-			banner.setText(NLS.bind(Messages.whatIf_banner, new Object[] { plain(f.title()), plain(moment), f.stack() }));
+			banner.setText(NLS.bind(Messages.whatIf_banner, new Object[] { Controls.literal(f.title()), Controls.literal(moment), f.stack() }));
 		});
-		banner.setVisible(forecast().isPresent());
-		((GridData) banner.getLayoutData()).exclude = forecast().isEmpty();
+		Controls.show(banner, forecast().isPresent());
 		banner.getParent().layout(true);
 		redraw.run();
-	}
-
-	private static String plain(String text) {
-		return text.replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a");
 	}
 
 	private void showTimeline() {

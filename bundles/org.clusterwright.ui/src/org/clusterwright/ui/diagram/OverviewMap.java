@@ -9,6 +9,7 @@ import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
+import org.clusterwright.ui.Controls;
 import org.eclipse.swt.graphics.GC;
 import org.eclipse.swt.graphics.Rectangle;
 
@@ -53,15 +54,15 @@ final class OverviewMap {
 				rectangle(gc, small.pixels(box), paint.fill(), paint.edge());
 			}
 			gc.setLineWidth(2);
-			gc.setForeground(ScenePainter.color(palette.selection()));
+			gc.setForeground(Controls.color(palette.selection()));
 			gc.drawRectangle(small.pixels(sight.left(), sight.top(), window.width / sight.zoom(), window.height / sight.zoom()).intersection(map));
 		});
 	}
 
 	private static void rectangle(GC gc, Rectangle area, int fill, int edge) {
-		gc.setBackground(ScenePainter.color(fill));
+		gc.setBackground(Controls.color(fill));
 		gc.fillRectangle(area);
-		gc.setForeground(ScenePainter.color(edge));
+		gc.setForeground(Controls.color(edge));
 		gc.drawRectangle(area);
 	}
 }

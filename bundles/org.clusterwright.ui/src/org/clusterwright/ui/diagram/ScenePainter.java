@@ -23,6 +23,7 @@ import org.clusterwright.core.diagram.Shape.Point;
 import org.clusterwright.core.diagram.ShapeStyle;
 import org.clusterwright.core.diagram.Sign;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.resource.FontDescriptor;
 import org.eclipse.jface.resource.JFaceResources;
@@ -197,7 +198,7 @@ final class ScenePainter {
 		if (ShapeStyle.hasOutline(box)) {
 			int corner = zoom < READABLE ? 0 : 2 * look.corner();
 			boolean lit = selected || overlay.lights(box);
-			Color edge = color(selected ? palette.selection() : lit ? palette.path() : paint.edge());
+			Color edge = Controls.color(selected ? palette.selection() : lit ? palette.path() : paint.edge());
 			int width = lit ? 2 : box.kind() == Kind.NODE ? (int) Math.max(live == null ? 1 : 3, 1 / zoom)
 					: live == null ? (int) Math.max(1, look.edge()) : 1;
 			// Cairo fills a small round box several times faster than it strokes one.
@@ -206,10 +207,10 @@ final class ScenePainter {
 				fill(gc, look, edge, corner, -width / 2, 100);
 			}
 			int inset = stroked ? 0 : width - width / 2;
-			fill(gc, look, color(paint.fill()), corner, inset, 100);
+			fill(gc, look, Controls.color(paint.fill()), corner, inset, 100);
 			if (live != null && live.tone() == Tone.FILLING) {
 				gc.setAlpha(FILLED);
-				fill(gc, look, color(palette.line(LinkKind.REPLICATION)), corner, inset, live.done());
+				fill(gc, look, Controls.color(palette.line(LinkKind.REPLICATION)), corner, inset, live.done());
 				gc.setAlpha(255);
 			}
 			if (stroked) {
@@ -239,7 +240,7 @@ final class ScenePainter {
 	/** A soft ring around what is selected. */
 	private void halo(GC gc, ShapeStyle look, Palette palette) {
 		gc.setAlpha(70);
-		gc.setBackground(color(palette.selection()));
+		gc.setBackground(Controls.color(palette.selection()));
 		int corner = 2 * (look.corner() + 4);
 		gc.fillRoundRectangle(look.x() - 4, look.y() - 4, look.width() + 8, look.height() + 8, corner, corner);
 		gc.setAlpha(255);
@@ -249,7 +250,7 @@ final class ScenePainter {
 	private void strokes(GC gc, Box box, PreparedScene.Item item, Palette.Paint paint, Palette palette) {
 		ShapeStyle look = item.look();
 		ShapeStyle.Type type = item.type();
-		gc.setBackground(color(ShapeStyle.hasOutline(box) ? paint.edge() : palette.faint()));
+		gc.setBackground(Controls.color(ShapeStyle.hasOutline(box) ? paint.edge() : palette.faint()));
 		int height = type.size() / 3;
 		for (int i = 0; i < item.lines().size(); i++) {
 			int width = Math.min(look.width() - 4, item.lines().get(i).length() * type.size() / 2);
@@ -260,7 +261,7 @@ final class ScenePainter {
 	private void text(GC gc, Box box, PreparedScene.Item item, int color, double zoom) {
 		ShapeStyle look = item.look();
 		ShapeStyle.Type type = item.type();
-		gc.setForeground(color(color));
+		gc.setForeground(Controls.color(color));
 		List<String> lines = zoom < DETAILS_SEEN && isPort(box) ? item.lines().subList(0, 1) : item.lines();
 		org.eclipse.swt.graphics.Point[] sizes = item.extents(line -> extent(gc, type, line));
 		int size = !prepared.labelsGrow() ? type.size() : grown(item, lines.size(),
@@ -292,9 +293,9 @@ final class ScenePainter {
 	}
 
 	private void badge(GC gc, Point at, Palette palette) {
-		gc.setBackground(color(palette.alarm()));
+		gc.setBackground(Controls.color(palette.alarm()));
 		gc.fillOval(at.x() - ShapeStyle.BADGE, at.y() - ShapeStyle.BADGE, 2 * ShapeStyle.BADGE, 2 * ShapeStyle.BADGE);
-		gc.setBackground(color(palette.ground()));
+		gc.setBackground(Controls.color(palette.ground()));
 		gc.fillRectangle(at.x() - 1, at.y() - 4, 2, 5);
 		gc.fillRectangle(at.x() - 1, at.y() + 2, 2, 2);
 	}
@@ -345,9 +346,9 @@ final class ScenePainter {
 			y = title.y() > box.centerY() ? box.y() + box.height() + (large ? 0 : LIFTED) : y;
 		}
 		Box plate = new Box(x - width / 2, y - height / 2, width, height, large ? Kind.TITLE : Kind.PLUG, List.of(word), Mark.NONE, Optional.empty(), List.of());
-		gc.setBackground(color(node ? color : palette.ground()));
+		gc.setBackground(Controls.color(node ? color : palette.ground()));
 		gc.fillRoundRectangle(plate.x(), plate.y(), plate.width(), plate.height(), height, height);
-		gc.setForeground(color(color));
+		gc.setForeground(Controls.color(color));
 		gc.setLineWidth(1);
 		gc.drawRoundRectangle(plate.x(), plate.y(), plate.width(), plate.height(), height, height);
 		texts.add(new Text(PreparedScene.item(plate), node ? palette.ground() : color));
@@ -355,7 +356,7 @@ final class ScenePainter {
 
 	private void link(GC gc, Link link, Palette palette, double zoom, boolean lit) {
 		List<Point> points = link.points();
-		Color color = color(lit ? palette.path() : palette.line(link.kind()));
+		Color color = Controls.color(lit ? palette.path() : palette.line(link.kind()));
 		gc.setForeground(color);
 		gc.setLineWidth(Math.max(lit ? 2 : 1, (int) Math.round(ShapeStyle.width(link.kind()))));
 		boolean dashed = ShapeStyle.isDashed(link.kind());
@@ -409,9 +410,5 @@ final class ScenePainter {
 
 	private Font font(ShapeStyle.Type type) {
 		return fonts.computeIfAbsent(type, t -> resources.create(base.setHeight((int) Math.round(FINE * t.size() * pointsPerUnit)).setStyle(t.isBold() ? SWT.BOLD : SWT.NORMAL)));
-	}
-
-	static Color color(int rgb) {
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 }

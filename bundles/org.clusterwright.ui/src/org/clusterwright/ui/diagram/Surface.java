@@ -9,6 +9,7 @@ import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Sign;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
 import org.eclipse.swt.graphics.GC;
@@ -55,7 +56,7 @@ final class Surface {
 	}
 
 	void paintNothing(GC gc, Rectangle area, Palette palette) {
-		gc.setBackground(ScenePainter.color(palette.ground()));
+		gc.setBackground(Controls.color(palette.ground()));
 		gc.fillRectangle(area);
 	}
 

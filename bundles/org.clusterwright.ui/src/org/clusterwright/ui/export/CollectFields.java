@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.PathField;
 import org.clusterwright.ui.design.ExportChoices;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
@@ -61,8 +61,7 @@ final class CollectFields {
 
 	void showRare(boolean isShown) {
 		for (Control control : rare) {
-			control.setVisible(isShown);
-			((GridData) control.getLayoutData()).exclude = !isShown;
+			Controls.show(control, isShown);
 		}
 		area.getParent().layout(true, true);
 	}

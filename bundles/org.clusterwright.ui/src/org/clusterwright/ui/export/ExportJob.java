@@ -57,7 +57,7 @@ final class ExportJob extends Job {
 	protected IStatus run(IProgressMonitor monitor) {
 		try {
 			Files.createDirectories(request.directory().getParent());
-			BundleExport.Outcome outcome = BundleExport.writeChange(request, delivery.change(), monitor);
+			BundleExport.Outcome outcome = BundleExport.write(request, delivery.change(), monitor);
 			return switch (outcome.result()) {
 				case BundleExport.Result.Written written -> finish(written, outcome.shipment().orElseThrow());
 				case BundleExport.Result.Refused refused -> Status.error(NLS.bind(Messages.generate_failed, refused.reason()));

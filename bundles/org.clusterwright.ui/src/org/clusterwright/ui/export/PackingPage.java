@@ -10,6 +10,7 @@ import org.clusterwright.apply.offline.Delivery;
 import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.files.FileReplacement;
 import org.clusterwright.core.files.IoMessages;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.SaveDialog;
 import org.clusterwright.ui.design.DesignFiles;
@@ -24,7 +25,6 @@ import org.eclipse.jface.wizard.WizardPage;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
@@ -120,12 +120,12 @@ final class PackingPage extends WizardPage {
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(row);
 		GridLayoutFactory.fillDefaults().numColumns(5).applyTo(row);
 		// It is made as wide as its longer label.
-		collect = button(row, ExportMessages.cancelCollecting, "export.collect", this::collectOrCancel);
+		collect = Controls.button(row, "export.collect", ExportMessages.cancelCollecting, this::collectOrCancel);
 		GridDataFactory.swtDefaults().hint(collect.computeSize(SWT.DEFAULT, SWT.DEFAULT).x, SWT.DEFAULT)
 				.applyTo(collect);
 		collect.setText(ExportMessages.collect);
-		script = button(row, ExportMessages.saveScript, "export.script", this::saveScript);
-		refresh = button(row, ExportMessages.refresh, "export.refresh", readAfterTyping);
+		script = Controls.button(row, "export.script", ExportMessages.saveScript, this::saveScript);
+		refresh = Controls.button(row, "export.refresh", ExportMessages.refresh, readAfterTyping);
 		more = new Button(row, SWT.CHECK);
 		more.setText(ExportMessages.moreOptions);
 		more.setData("org.clusterwright.id", "export.more");
@@ -133,14 +133,6 @@ final class PackingPage extends WizardPage {
 		progress = new ProgressBar(row, SWT.INDETERMINATE);
 		progress.setVisible(false);
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(progress);
-	}
-
-	private static Button button(Composite parent, String label, String id, Runnable action) {
-		Button button = new Button(parent, SWT.PUSH);
-		button.setText(label);
-		button.setData("org.clusterwright.id", id);
-		button.addListener(SWT.Selection, _ -> action.run());
-		return button;
 	}
 
 	/** Takes what the first page has settled. */
@@ -179,8 +171,7 @@ final class PackingPage extends WizardPage {
 	}
 
 	private static void offer(Control control, boolean isOffered) {
-		control.setVisible(isOffered);
-		((GridData) control.getLayoutData()).exclude = !isOffered;
+		Controls.show(control, isOffered);
 		control.getParent().layout();
 	}
 

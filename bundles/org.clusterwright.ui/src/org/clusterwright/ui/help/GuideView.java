@@ -4,13 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import org.clusterwright.core.editing.session.ClusterSession;
-import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.design.ActiveDesign;
-import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.runtime.ILog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -36,8 +31,6 @@ public final class GuideView extends ViewPart {
 	private static final int INDENT = 24;
 
 	private final HelpSource source = new HelpSource(this::refresh);
-	private final Consumer<ClusterSnapshot> snapshots = source::use;
-	private final Consumer<ClusterSession> sessions = this::follow;
 	/** Guide and number of each step that is done. */
 	private final Set<String> done = new HashSet<>();
 	private String id = Guide.IDS.get(0);
@@ -45,10 +38,6 @@ public final class GuideView extends ViewPart {
 	private ScrolledComposite scroll;
 	private Composite body;
 	private Label progress;
-	private Runnable leave = () -> {
-	};
-	private OpenDesign design;
-	private ClusterSession session;
 
 	/** Shows the view with a guide. */
 	public static Optional<GuideView> open(String guide, IWorkbenchPage page) {
@@ -89,35 +78,7 @@ public final class GuideView extends ViewPart {
 		scroll.setShowFocusedControl(true);
 		scroll.addListener(SWT.Resize, e -> measure());
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(scroll, DesignContexts.VIEW);
-		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
-		source.start();
-	}
-
-	private void follow(OpenDesign next) {
-		if (design != null) {
-			design.removeSessionListener(sessions);
-		}
-		leaveSession();
-		design = next;
-		if (next == null) {
-			source.use(null);
-		} else {
-			next.addSessionListener(sessions);
-		}
-	}
-
-	private void follow(ClusterSession next) {
-		leaveSession();
-		session = next;
-		next.addListener(snapshots);
-		next.current().ifPresent(snapshots);
-	}
-
-	private void leaveSession() {
-		if (session != null) {
-			session.removeListener(snapshots);
-			session = null;
-		}
+		source.follow(getSite().getPage());
 	}
 
 	private void refresh() {
@@ -217,11 +178,6 @@ public final class GuideView extends ViewPart {
 
 	@Override
 	public void dispose() {
-		leave.run();
-		if (design != null) {
-			design.removeSessionListener(sessions);
-		}
-		leaveSession();
 		source.close();
 		super.dispose();
 	}

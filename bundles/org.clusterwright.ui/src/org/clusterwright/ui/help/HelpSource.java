@@ -1,6 +1,9 @@
 package org.clusterwright.ui.help;
 
 import java.util.Optional;
+import org.clusterwright.ui.design.ActiveDesign;
+import org.clusterwright.ui.design.SnapshotFeed;
+import org.eclipse.ui.IWorkbenchPage;
 import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.HelpValues;
 import org.clusterwright.dsl.ide.ParsedDesign;
@@ -15,6 +18,8 @@ import org.eclipse.swt.widgets.Display;
 /** The values that the help's chapters show: those of the design that is open, else the tutorial's. Computed in the background, on a view of the model of its own. */
 final class HelpSource implements AutoCloseable {
 	private final Runnable changed;
+	private final SnapshotFeed feed = new SnapshotFeed(this::use);
+	private Runnable leave = () -> { };
 	private HelpValues values;
 	private ParsedDesign wanted;
 	private Job job;
@@ -29,6 +34,17 @@ final class HelpSource implements AutoCloseable {
 		return Optional.ofNullable(values);
 	}
 
+	/** Follows the design that is active on the page. */
+	void follow(IWorkbenchPage page) {
+		leave = ActiveDesign.follow(page, design -> {
+			feed.follow(design);
+			if (design == null) {
+				use(null);
+			}
+		});
+		start();
+	}
+
 	void start() {
 		if (values == null && job == null) {
 			compute();
@@ -36,7 +52,7 @@ final class HelpSource implements AutoCloseable {
 	}
 
 	/** Null is no design. One that cannot be read leaves what was there. */
-	void use(ClusterSnapshot snapshot) {
+	private void use(ClusterSnapshot snapshot) {
 		if (snapshot != null && !snapshot.isReadable()) {
 			return;
 		}
@@ -72,6 +88,8 @@ final class HelpSource implements AutoCloseable {
 	@Override
 	public void close() {
 		closed = true;
+		leave.run();
+		feed.close();
 		if (job != null) {
 			job.cancel();
 		}

@@ -3,18 +3,13 @@ package org.clusterwright.ui.help;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.function.Consumer;
 
-import org.clusterwright.core.editing.session.ClusterSession;
-import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.core.help.HelpChapters;
 import org.clusterwright.core.help.HelpPage;
 import org.clusterwright.core.help.HelpValues;
 import org.clusterwright.model.effective.Stack;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.ui.Messages;
-import org.clusterwright.ui.design.ActiveDesign;
-import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.jface.action.Action;
 import org.eclipse.jface.action.IToolBarManager;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -47,7 +42,6 @@ public final class HelpView extends ViewPart {
 	private final Deque<Visit> back = new ArrayDeque<>();
 	private final Deque<Visit> forward = new ArrayDeque<>();
 	private final HelpSource source = new HelpSource(this::refresh);
-	private final Consumer<ClusterSnapshot> snapshots = s -> source.use(s);
 	private Visit now;
 	private HelpPage shown;
 	private SashForm sash;
@@ -56,11 +50,6 @@ public final class HelpView extends ViewPart {
 	private HelpText text;
 	private Action goBack;
 	private Action goForward;
-	private Runnable leave = () -> {
-	};
-	private ClusterSession session;
-	private OpenDesign design;
-	private final Consumer<ClusterSession> sessions = this::follow;
 
 	/** Shows the view with an address, like {@code quorum#Why fencing}. */
 	public static Optional<HelpView> open(String address) {
@@ -113,8 +102,7 @@ public final class HelpView extends ViewPart {
 		sash.addListener(SWT.Resize, e -> arrange());
 		createActions();
 		PlatformUI.getWorkbench().getHelpSystem().setHelp(parent, DesignContexts.VIEW);
-		leave = ActiveDesign.follow(getSite().getPage(), this::follow);
-		source.start();
+		source.follow(getSite().getPage());
 		go(HelpChapters.FIRST);
 	}
 
@@ -174,33 +162,6 @@ public final class HelpView extends ViewPart {
 		if (size.x > 0 && sash.getOrientation() != orientation) {
 			sash.setOrientation(orientation);
 			sash.setWeights(orientation == SWT.HORIZONTAL ? new int[] {30, 70} : new int[] {22, 78});
-		}
-	}
-
-	private void follow(OpenDesign next) {
-		if (design != null) {
-			design.removeSessionListener(sessions);
-		}
-		leaveSession();
-		design = next;
-		if (next == null) {
-			source.use(null);
-		} else {
-			next.addSessionListener(sessions);
-		}
-	}
-
-	private void follow(ClusterSession next) {
-		leaveSession();
-		session = next;
-		next.addListener(snapshots);
-		next.current().ifPresent(snapshots);
-	}
-
-	private void leaveSession() {
-		if (session != null) {
-			session.removeListener(snapshots);
-			session = null;
 		}
 	}
 
@@ -313,11 +274,6 @@ public final class HelpView extends ViewPart {
 
 	@Override
 	public void dispose() {
-		leave.run();
-		if (design != null) {
-			design.removeSessionListener(sessions);
-		}
-		leaveSession();
 		source.close();
 		super.dispose();
 	}

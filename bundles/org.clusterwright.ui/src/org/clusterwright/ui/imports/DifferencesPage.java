@@ -22,6 +22,7 @@ import org.clusterwright.core.imports.merge.Mismatch;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.ui.AffectedStorage;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.design.EditedDesign;
@@ -220,8 +221,7 @@ final class DifferencesPage extends ImportPage {
 		}
 		File design = model.open.flatMap(EditedDesign::file).map(IFile::getLocation).map(IPath::toFile).orElseGet(() -> NewFile.expanded("~/imported"));
 		passwords.offer(result.passwords(), design);
-		passwordsArea.setVisible(!result.passwords().isEmpty());
-		((GridData) passwordsArea.getLayoutData()).exclude = result.passwords().isEmpty();
+		Controls.show(passwordsArea, !result.passwords().isEmpty());
 		content.layout();
 		validate();
 	}

@@ -2,6 +2,7 @@ package org.clusterwright.ui.preview;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -9,7 +10,6 @@ import org.eclipse.jface.text.Region;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
 import org.eclipse.swt.widgets.Label;
@@ -105,8 +105,7 @@ final class FindBar {
 	}
 
 	private void setOpen(boolean open) {
-		bar.setVisible(open);
-		((GridData) bar.getLayoutData()).exclude = !open;
+		Controls.show(bar, open);
 		bar.getParent().layout();
 	}
 

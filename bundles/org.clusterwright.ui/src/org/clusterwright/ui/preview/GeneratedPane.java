@@ -14,6 +14,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.EditedDesign;
 import org.clusterwright.ui.design.OpenDesign;
@@ -277,8 +278,7 @@ public final class GeneratedPane {
 		shown = next;
 		boolean visible = next != null;
 		if (files.isVisible() != visible || ((GridData) files.getLayoutData()).exclude == visible) {
-			files.setVisible(visible);
-			((GridData) files.getLayoutData()).exclude = !visible;
+			Controls.show(files, visible);
 			files.requestLayout();
 		}
 		Plan plan = visible ? next.plan().orElseThrow() : null;

@@ -2,13 +2,13 @@ package org.clusterwright.ui.preview;
 
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
@@ -43,11 +43,11 @@ final class MessageBar {
 	/** A text that cannot be read at all has no line to go to. */
 	void show(Finding error, boolean filesAreOld, Runnable go) {
 		if (isAboutTheWhole(error)) {
-			set(Severity.ERROR, NLS.bind(filesAreOld ? Messages.generated_oldUnreadable : Messages.generated_unreadableDesign, escaped(error.message())), () -> {
+			set(Severity.ERROR, NLS.bind(filesAreOld ? Messages.generated_oldUnreadable : Messages.generated_unreadableDesign, Controls.literal(error.message())), () -> {
 			});
 			return;
 		}
-		String what = escaped(error.message());
+		String what = Controls.literal(error.message());
 		String line = String.valueOf(error.place().line());
 		set(Severity.ERROR, NLS.bind(filesAreOld ? Messages.generated_oldFiles : Messages.generated_errors, what, line), go);
 	}
@@ -57,10 +57,6 @@ final class MessageBar {
 			case TEXT_TOO_LARGE, TEXT_NOT_UTF8, EMPTY_DESIGN -> true;
 			default -> false;
 		};
-	}
-
-	private static String escaped(String message) {
-		return message.replace("&", "&&").replace("<", "‹").replace(">", "›");
 	}
 
 	private void set(Severity severity, String message, Runnable go) {
@@ -75,8 +71,7 @@ final class MessageBar {
 	}
 
 	private void setVisible(boolean visible) {
-		bar.setVisible(visible);
-		((GridData) bar.getLayoutData()).exclude = !visible;
+		Controls.show(bar, visible);
 		text.requestLayout();
 	}
 

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterwright.dsl.ide.Reason;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -49,15 +50,11 @@ final class OriginBar {
 
 	private String sentence(Reason reason) {
 		List<String> inputs = reason.inputs().stream().filter(i -> !i.text().equals(reason.element().text())).map(this::link).toList();
-		return reason.sentence(OriginBar::escaped, this::link) + (inputs.isEmpty() ? "" : NLS.bind(Messages.generated_whyInputs, String.join(", ", inputs)));
+		return reason.sentence(Controls::literal, this::link) + (inputs.isEmpty() ? "" : NLS.bind(Messages.generated_whyInputs, String.join(", ", inputs)));
 	}
 
 	private String link(Reason.Link link) {
-		String words = escaped(link.text());
+		String words = Controls.literal(link.text());
 		return link.place().map(p -> "<a href=\"" + places.indexOf(p) + "\">" + words + "</a>").orElse(words);
-	}
-
-	private static String escaped(String words) {
-		return words.replace("&", "&&").replace("<", "‹").replace(">", "›");
 	}
 }

@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -18,7 +19,6 @@ import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
-import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 
 /** Shows what an edited file changes in the design, line by line, and which other files change with it. */
@@ -49,7 +49,7 @@ final class ProposalDialog extends AreaDialog {
 		setTitle(Messages.native_proposalTitle);
 		setMessage(NLS.bind(Messages.native_proposal, answer.file().path(), answer.file().node()));
 		if (offers.size() == 1) {
-			label(area, proposal().changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), "native.changes");
+			Controls.paragraph(area, proposal().changes().stream().map(c -> "\u2022 " + c).collect(Collectors.joining("\n")), WIDTH).setData("org.clusterwright.id", "native.changes");
 		} else {
 			offers.forEach(offer -> choice(area, offer));
 		}
@@ -82,30 +82,23 @@ final class ProposalDialog extends AreaDialog {
 	private void describe(Composite area, NativeEdit.Proposal proposal, String generated) {
 		difference(area, answer.design(), proposal.design(), "native.difference");
 		if (!withoutLayout(generated).equals(withoutLayout(answer.typed()))) {
-			label(area, Messages.native_afterwards, "native.afterwards");
+			Controls.paragraph(area, Messages.native_afterwards, WIDTH).setData("org.clusterwright.id", "native.afterwards");
 			difference(area, answer.typed(), generated, "native.respelledText");
 		}
 		if (proposal.others().isEmpty()) {
-			label(area, Messages.native_alone, "native.others");
+			Controls.paragraph(area, Messages.native_alone, WIDTH).setData("org.clusterwright.id", "native.others");
 		} else {
-			label(area, Messages.native_also, "native.also");
+			Controls.paragraph(area, Messages.native_also, WIDTH).setData("org.clusterwright.id", "native.also");
 			text(area, proposal.others().stream().map(ProposalDialog::said).collect(Collectors.joining("\n")), MOST_FILES, "native.others");
 		}
 		if (!proposal.findings().isEmpty()) {
-			label(area, Messages.native_warnings + "\n" + proposal.findings().stream().map(Finding::message).map(m -> "\u2022 " + m).collect(Collectors.joining("\n")), "native.warnings");
+			Controls.paragraph(area, Messages.native_warnings + "\n" + proposal.findings().stream().map(Finding::message).map(m -> "\u2022 " + m).collect(Collectors.joining("\n")), WIDTH).setData("org.clusterwright.id", "native.warnings");
 		}
 	}
 
 	/** In crm text, a backslash before a line break is layout too. */
 	private static String withoutLayout(String text) {
 		return text.replaceAll("\\\\\\R|\\s", "");
-	}
-
-	private static void label(Composite area, String words, String id) {
-		Label label = new Label(area, SWT.WRAP);
-		label.setText(words.replace("&", "&&"));
-		label.setData("org.clusterwright.id", id);
-		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(label);
 	}
 
 	private static StyledText text(Composite area, String words, int most, String id) {

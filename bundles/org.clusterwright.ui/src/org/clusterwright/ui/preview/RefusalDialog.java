@@ -4,6 +4,7 @@ import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.dialogs.IMessageProvider;
@@ -56,12 +57,8 @@ final class RefusalDialog extends AreaDialog {
 	}
 
 	private String reason() {
-		String inFile = NLS.bind(Messages.native_place, escaped(refused.reason()), refused.place().line());
+		String inFile = NLS.bind(Messages.native_place, Controls.literal(refused.reason()), refused.place().line());
 		return refused.design().map(p -> NLS.bind(Messages.native_placeDesign, inFile, p.line())).orElse(inFile);
-	}
-
-	private static String escaped(String words) {
-		return words.replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a");
 	}
 
 	private void finish(Next wanted) {

@@ -7,6 +7,7 @@ import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.Scene;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.diagram.Miniature;
@@ -93,13 +94,13 @@ final class ExampleCard {
 		gc.setBackground(tile.getParent().getBackground());
 		gc.fillRectangle(all);
 		gc.setAntialias(SWT.ON);
-		gc.setBackground(Tile.color(palette.ground()));
+		gc.setBackground(Controls.color(palette.ground()));
 		gc.fillRoundRectangle(0, 0, all.width, all.height, Tile.CORNER, Tile.CORNER);
 		Rectangle inner = new Rectangle(PADDING, PADDING, all.width - 2 * PADDING, all.height - 2 * PADDING);
 		paintContent(gc, inner, palette);
 		boolean isLit = tile.isFocusControl() || tile.isHovered();
 		gc.setAlpha(isLit ? 255 : 70);
-		tile.outline(gc, Tile.color(isLit ? palette.path() : palette.faint()));
+		tile.outline(gc, Controls.color(isLit ? palette.path() : palette.faint()));
 	}
 
 	private void paintContent(GC gc, Rectangle area, Palette palette) {
@@ -127,7 +128,7 @@ final class ExampleCard {
 			forgetDiagram();
 			diagramPalette = palette;
 			diagram = new Image(tile.getDisplay(), (onImage, _, _) -> {
-				onImage.setBackground(Tile.color(palette.ground()));
+				onImage.setBackground(Controls.color(palette.ground()));
 				onImage.fillRectangle(whole);
 				miniature.paint(onImage, scenes, whole, palette);
 			}, area.width, area.height);

@@ -2,6 +2,8 @@ package org.clusterwright.ui.start;
 
 import java.util.Comparator;
 import java.util.stream.Stream;
+
+import org.clusterwright.ui.Controls;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.accessibility.ACC;
 import org.eclipse.swt.accessibility.AccessibleControlAdapter;
@@ -107,14 +109,10 @@ final class Tile extends Canvas {
 				CORNER);
 	}
 
-	static Color color(int rgb) {
-		return new Color(rgb >> 16, rgb >> 8 & 0xFF, rgb & 0xFF);
-	}
-
 	/** Writes a wrapped text at the top of an area, and returns its height. */
 	static int write(GC gc, String text, Font font, int rgb, Rectangle area) {
 		TextLayout layout = wrapped(text, font, area.width);
-		gc.setForeground(color(rgb));
+		gc.setForeground(Controls.color(rgb));
 		layout.draw(gc, area.x, area.y);
 		int height = layout.getBounds().height;
 		layout.dispose();

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.clusterwright.core.help.Guide;
 import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Messages;
 import org.clusterwright.ui.design.SnapshotFeed;
 import org.clusterwright.ui.editor.DesignEditor;
@@ -88,19 +89,11 @@ public final class TourView extends ViewPart {
 		GridDataFactory.fillDefaults().grab(true, false).align(SWT.FILL, SWT.CENTER).applyTo(title);
 		actions = new Composite(parent, SWT.NONE);
 		RowLayoutFactory.fillDefaults().wrap(false).spacing(5).margins(1, 1).applyTo(actions);
-		back = button(parent, "tour.back", Messages.tour_back, () -> go(step - 1));
-		next = button(parent, "tour.next", Messages.tour_next, () -> go(step + 1));
+		back = Controls.button(parent, "tour.back", Messages.tour_back, () -> go(step - 1));
+		next = Controls.button(parent, "tour.next", Messages.tour_next, () -> go(step + 1));
 		text = new Text(parent, SWT.READ_ONLY | SWT.WRAP | SWT.V_SCROLL);
 		GridDataFactory.fillDefaults().span(4, 1).grab(true, true).hint(1, 1).applyTo(text);
 		show();
-	}
-
-	private static Button button(Composite parent, String id, String label, Runnable run) {
-		Button button = new Button(parent, SWT.PUSH);
-		button.setText(label);
-		button.setData("org.clusterwright.id", id);
-		button.addListener(SWT.Selection, e -> run.run());
-		return button;
 	}
 
 	private void go(int number) {
@@ -122,7 +115,7 @@ public final class TourView extends ViewPart {
 		title.setText((step + 1) + "/" + steps.size() + "  " + shown.title());
 		text.setText(shown.text());
 		Stream.of(actions.getChildren()).forEach(Control::dispose);
-		shown.actions().stream().filter(action -> !action.label().isEmpty()).forEach(action -> button(actions, "tour.action", action.label(), () -> run(action)));
+		shown.actions().stream().filter(action -> !action.label().isEmpty()).forEach(action -> Controls.button(actions, "tour.action", action.label(), () -> run(action)));
 		back.setEnabled(step > 0);
 		next.setText(step == steps.size() - 1 ? Messages.tour_done : Messages.tour_next);
 		title.getParent().layout(true, true);

@@ -1,5 +1,6 @@
 package org.clusterwright.ui.start;
 
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -111,10 +112,10 @@ final class WelcomeSidebar {
 			paintGround(e.gc, tile, GROUND);
 			paintIcon(e.gc, icon, top);
 			e.gc.setFont(plain);
-			e.gc.setForeground(Tile.color(TEXT));
+			e.gc.setForeground(Controls.color(TEXT));
 			e.gc.drawString(label, INDENT, top, true);
 			int x = INDENT + e.gc.stringExtent(label).x + PADDING;
-			e.gc.setForeground(Tile.color(FAINT));
+			e.gc.setForeground(Controls.color(FAINT));
 			e.gc.drawString(end(e.gc, note, width - PADDING - x), x, top, true);
 		});
 		place(tile, line + 2 * top, 0);
@@ -137,7 +138,7 @@ final class WelcomeSidebar {
 		Image icon = resources.create(Icons.named(name));
 		int y = top + (line - ICON) / 2;
 		// The icons are made for a light ground.
-		gc.setBackground(Tile.color(TEXT));
+		gc.setBackground(Controls.color(TEXT));
 		gc.fillRoundRectangle(PADDING - 2, y - 2, ICON + 4, ICON + 4, GAP, GAP);
 		gc.drawImage(icon, PADDING, y);
 	}
@@ -145,15 +146,15 @@ final class WelcomeSidebar {
 	private static void paintGround(GC gc, Tile tile, int rgb) {
 		fill(gc, tile);
 		gc.setAntialias(SWT.ON);
-		gc.setBackground(Tile.color(tile.isHovered() ? HOVERED : rgb));
+		gc.setBackground(Controls.color(tile.isHovered() ? HOVERED : rgb));
 		gc.fillRoundRectangle(0, 0, tile.getSize().x, tile.getSize().y, Tile.CORNER, Tile.CORNER);
 		if (tile.isFocusControl()) {
-			tile.outline(gc, Tile.color(FOCUS));
+			tile.outline(gc, Controls.color(FOCUS));
 		}
 	}
 
 	private static void fill(GC gc, Composite control) {
-		gc.setBackground(Tile.color(GROUND));
+		gc.setBackground(Controls.color(GROUND));
 		gc.fillRectangle(control.getClientArea());
 	}
 }

@@ -20,11 +20,17 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
+import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.core.bundle.BundleFormat;
+import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.bundle.packing.PackingText;
+import org.clusterwright.core.bundle.packing.Shipment;
+import org.clusterwright.core.document.Document;
 import org.clusterwright.core.output.write.SecretSource;
 
 /** What a cluster's nodes have answered. Each edit returns a copy, so that many tests can share one cluster. */
@@ -94,6 +100,13 @@ record Answers(Design design, ClusterState state, Shells shells) {
 	static ChangePlan offline(Design before, Design after) throws IOException {
 		return accepted(ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), OfflineState.of(before, after),
 				SecretSource.NONE, true, false), Optional.empty()).plan());
+	}
+
+	/** Only the way there, with an empty packing list. */
+	static Document procedure(ChangePlan plan, Design earlier, Design design) {
+		Shipment nothing = Shipment.empty(design.cluster(), new PackingList(List.of()));
+		return new ProcedureDocument(earlier, design, new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ))
+				.scripted(plan, Optional.empty()).document();
 	}
 
 	static void assertAccepted(ChangePlan plan) {

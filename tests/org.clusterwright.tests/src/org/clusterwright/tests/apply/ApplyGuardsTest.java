@@ -214,11 +214,13 @@ class ApplyGuardsTest {
 
 	@Test
 	void theDesktopAppliesAPlanOnlyWhereItWasMade() throws IOException {
-		ChangeDesk site = new ChangeDesk(() -> Designs.LANGUAGE, cluster, Place.SITE, Optional.empty());
-		ChangeDesk practice = new ChangeDesk(() -> Designs.LANGUAGE, cluster, Place.PRACTICE, Optional.empty());
-		PlanReport rehearsed = practice.plan(TEXT, Map.of());
+		ChangeDesk site = new ChangeDesk(() -> Designs.LANGUAGE, cluster, Place.SITE, Optional.empty(),
+				Optional.empty());
+		ChangeDesk practice = new ChangeDesk(() -> Designs.LANGUAGE, cluster, Place.PRACTICE, Optional.empty(),
+				Optional.empty());
+		PlanReport rehearsed = practice.plan(TEXT, Map.of(), 0);
 		assertRefused("never applied to SITE", () -> site.apply(rehearsed, Set.of(), SILENT));
-		assertRefused("the design has errors", () -> site.plan("cluster {", Map.of()));
+		assertRefused("the design has errors", () -> site.plan("cluster {", Map.of(), 0));
 	}
 
 	/** A rollback's design may have other addresses than the nodes. */
@@ -228,8 +230,8 @@ class ApplyGuardsTest {
 		ChangeDesk desk = new ChangeDesk(() -> Designs.LANGUAGE, node -> {
 			dialed.add(node.address().orElseThrow());
 			return cluster.open(node);
-		}, Place.SITE, Optional.empty());
-		PlanReport planned = desk.plan(TEXT, Map.of());
+		}, Place.SITE, Optional.empty(), Optional.empty());
+		PlanReport planned = desk.plan(TEXT, Map.of(), 0);
 		assertEquals(dialed, Set.copyOf(planned.logins().stream().map(node -> node.address().orElseThrow()).toList()));
 		dialed.clear();
 		desk.apply(new PlanReport(planned.place(), planned.proposal(), planned.text(), planned.previous(),

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
-import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.SurveyedNode;
@@ -118,7 +117,7 @@ class BuildCoverageTest {
 			assertTrue(runbook.blocks().stream().anyMatch(block -> block instanceof Block.Heading heading
 					&& heading.title().equals(step.section())), step.section());
 			if (isCheck(step)) {
-				assertTrue(commands(ProcedureDocument.of(plan, design, design)).contains(step.test()), step.id());
+				assertTrue(commands(Answers.procedure(plan, design, design)).contains(step.test()), step.id());
 			}
 			for (String command : step.commands()) {
 				assertTrue(commands(runbook).contains(command), command);
@@ -136,7 +135,7 @@ class BuildCoverageTest {
 	}
 
 	private static List<String> leftOut(Document runbook, Design design, ChangePlan plan) {
-		Document procedure = ProcedureDocument.of(plan, design, design);
+		Document procedure = Answers.procedure(plan, design, design);
 		String typed = commands(procedure);
 		String notes = plan.notes() + " " + plan.steps().stream().map(Step::notes).toList();
 		// Plan checks the repositories by searching them, and gives their commands.

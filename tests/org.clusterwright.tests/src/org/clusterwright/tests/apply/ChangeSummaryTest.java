@@ -76,7 +76,8 @@ class ChangeSummaryTest {
 				"totem { token 5s } service www { start ip 192.168.10.70/24 } service web")));
 		JournalEntry entry = new JournalEntry(JournalEntry.FORMAT_VERSION, 2, "root@desk", "", "",
 				JournalEntry.UNFINISHED, 1, 0, "", ChangeSummary.of(plan),
-				List.of(new JournalEntry.StepRecord("Reload corosync", "reload", List.of(), false)), "",
+				List.of(new JournalEntry.StepRecord("Reload corosync", "reload", List.of(), false, "", List.of(),
+				List.of())), "",
 				plan.changes(), List.of(), "", List.of(), "").withStepDone(0).endedAs(JournalEntry.DONE, "");
 		assertEquals("Add service www (address 192.168.10.70/24); disk sdb: partition 1 amount 10GiB \u2192 20GiB; "
 				+ "group jobs: primitive a fake one \u2192 two; and 2 more changes", entry.summary());

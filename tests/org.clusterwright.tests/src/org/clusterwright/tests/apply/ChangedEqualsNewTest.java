@@ -151,7 +151,7 @@ class ChangedEqualsNewTest {
 				.forEach(section -> section.blocks().stream().flatMap(block -> lines(section.title(), block))
 						.forEach(parts.computeIfAbsent(section.title(), _ -> new LinkedHashSet<>())::add));
 		for (String node : design.nodeNames()) {
-			design.files(node).forEach(file -> parts.put(FILE + Design.target(file) + " on " + node,
+			design.files(node).forEach(file -> parts.put(FILE + file.pathOnNode() + " on " + node,
 					new LinkedHashSet<>(file.content().text().lines().toList())));
 		}
 		return parts;
@@ -264,7 +264,7 @@ class ChangedEqualsNewTest {
 		ChangePlan plan = plan(earlier, design, false);
 		Document procedure = new ProcedureDocument(earlier, design,
 				Manuals.site(design.cluster(), design.plan()).packing())
-				.write(plan, Optional.of(plan(design, earlier, true)));
+				.scripted(plan, Optional.of(plan(design, earlier, true))).document();
 		assertHas(procedure.blocks().toString(), "pdu1 into rack port 4", "pdu1 into rack port 3");
 
 		Draft.Inputs inputs = new Draft.Inputs(design, Optional.of(earlier), OfflineState.of(earlier, design),

@@ -16,13 +16,13 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.act.FenceNode;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.guard.NodeIsSilent;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -86,14 +86,14 @@ class FailedQueriesTest {
 		assertSaysOnlyWithout("drbdsetup() { [ $# = 2 ] && state; }", "resume-io r0", """
 				peer=a; sleep() { :; }; drbdadm() { echo '<host name="a">'; }
 				state() { echo exists resource name:r0 role:Primary suspended:fencing; }; drbdsetup() { state; }
-				""", Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "."));
+				""", DataLines.text(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "."));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "findmnt", "lsblk", "ls" })
 	void aDiskIsNotFreeBecauseItsUsersAreUnknown(String failing) throws IOException {
 		Files.createDirectories(directory.resolve("sdz/holders"));
-		String probe = Scripts.resource(StorageSteps.class, "probe.sh").replace("/sys/class/block/", "")
+		String probe = DataLines.text(StorageSteps.class, "probe.sh").replace("/sys/class/block/", "")
 				.replace(" -b \"", " -n \"") + """
 						findmnt() { echo root; }; lsblk() { :; }; blockdev() { echo 1 512; }; disk_tag() { echo -; }
 						""";
@@ -194,7 +194,7 @@ class FailedQueriesTest {
 	@CsvSource({ "findmnt, mounted /nonexistent", "findmnt, below_root || echo failed",
 			"find, touch mounted-a; expired_marks ." })
 	void theStorageProbeSaysWhatHasFailed(String program, String question) {
-		String script = Scripts.resource(StorageSteps.class, "probe.sh") + question;
+		String script = DataLines.text(StorageSteps.class, "probe.sh") + question;
 		assertFalse(shell(script).output().contains("failed"));
 		assertTrue(shell(program + "() { false; }\n" + script).output().startsWith("failed"));
 	}
@@ -202,20 +202,20 @@ class FailedQueriesTest {
 	@Test
 	void aDrbdThatDoesNotAnswerIsNotTakenForThawed() {
 		assertNotEquals(0, shell("sleep() { :; }; drbdsetup() { return 20; }\n"
-				+ Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", ".")).exit());
+				+ DataLines.text(FenceNode.class, "resume-io.sh").replace("/proc/drbd", ".")).exit());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ip() { [ $1 != neigh ]; }", "ip() { [ $1 != route ]; }",
 			"ip() { :; }; timeout() { return 127; }" })
 	void aNodeIsNotSilentBecauseWeCannotListen(String fault) {
-		String output = shell(fault + "\naddresses=\n" + Scripts.resource(NodeIsSilent.class, "paths.sh")).output();
+		String output = shell(fault + "\naddresses=\n" + DataLines.text(NodeIsSilent.class, "paths.sh")).output();
 		assertFalse(output.contains("end"), output);
 	}
 
 	@Test
 	void driftGetsNoStateFromAToolThatFails() {
-		String functions = NO_LIMIT + Scripts.resource(Drift.class, "system.sh");
+		String functions = NO_LIMIT + DataLines.text(Drift.class, "system.sh");
 		assertEquals("[chkconfig]\nb off\n", shell(functions + """
 				chkconfig() { [ $2 = a ] || echo "error reading information on $2: No such file or directory"; false; }
 				ask_chkconfig a b

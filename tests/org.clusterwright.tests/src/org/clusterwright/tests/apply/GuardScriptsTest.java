@@ -28,6 +28,7 @@ import org.clusterwright.apply.step.NodeScript;
 import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.model.sbd.SbdHeader;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
@@ -60,7 +61,7 @@ class GuardScriptsTest {
 		Tool.Result result = Tool.run(directory, Map.of(), "PATH=$PATH:/usr/sbin:/sbin; ping() { false; }\n"
 				+ "ip link set lo up; ip link add near type veth peer name far; ip address add 10.9.0.1/24 dev near\n"
 				+ "ip link set near up; ip link set far " + otherEnd + "; addresses=" + address + "\n"
-				+ Scripts.resource(NodeIsSilent.class, "paths.sh"), "unshare", "-rn", "sh");
+				+ DataLines.text(NodeIsSilent.class, "paths.sh"), "unshare", "-rn", "sh");
 		assertEquals(firstLine, result.output().lines().findFirst().orElseThrow());
 	}
 
@@ -101,7 +102,7 @@ class GuardScriptsTest {
 				sleep() { :; }
 				drbdsetup() { cat events; }
 				drbdadm() { if [ $1 = dump-xml ]; then echo '<host name="node1">'; else : > "$1"; fi; }
-				""" + Scripts.resource(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "events"));
+				""" + DataLines.text(FenceNode.class, "resume-io.sh").replace("/proc/drbd", "events"));
 		assertEquals(isResumed, Files.exists(directory.resolve("resume-io")), result.output());
 		assertEquals(isResumed, result.exit() == 0);
 	}

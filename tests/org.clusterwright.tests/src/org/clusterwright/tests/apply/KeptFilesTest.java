@@ -11,8 +11,8 @@ import java.util.Map;
 
 import org.clusterwright.apply.act.MountStorage;
 import org.clusterwright.apply.act.NetworkGuard;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
@@ -35,7 +35,7 @@ class KeptFilesTest {
 				+ "touch state/absent$PWD/etc/added; echo mine | tee etc/changed etc/added\n" + preparation).assertOk();
 		StagedNode node = new StagedNode(directory, "n1").silent("logger", "update-initramfs", "systemctl");
 		node.run("state=$PWD/state seconds=0 unit=unit\nset -- $PWD/etc/changed $PWD/etc/added\n"
-				+ Scripts.resource(NetworkGuard.class, "revert.sh"), "").assertOk();
+				+ DataLines.text(NetworkGuard.class, "revert.sh"), "").assertOk();
 		return node.calls();
 	}
 

@@ -36,7 +36,7 @@ class ReleasedClusterTest {
 		for (String node : design.nodeNames()) {
 			for (NativeFile file : design.files(node)) {
 				Path old = directory.resolve("output/" + node + file.path().text());
-				cluster.answer(node, "file " + Design.target(file), Files.exists(old) ? Files.readString(old) : null);
+				cluster.answer(node, "file " + file.pathOnNode(), Files.exists(old) ? Files.readString(old) : null);
 			}
 		}
 		// What Pacemaker's simulator says does not depend on the disks, which only real nodes have.

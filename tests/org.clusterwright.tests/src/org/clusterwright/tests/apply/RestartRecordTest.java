@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 import org.clusterwright.apply.act.ServerReload;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.PendingRestart;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -23,7 +23,7 @@ class RestartRecordTest {
 
 	private String run(String commands) throws IOException {
 		return Tool.run(directory, Map.of(), PendingRestart.FUNCTIONS
-				+ Scripts.resource(ServerReload.class, "reload.sh") + Designs.read("testdata/restarts/node.sh")
+				+ DataLines.text(ServerReload.class, "reload.sh") + Designs.read("testdata/restarts/node.sh")
 				+ commands, "sh").output().replace(directory.toRealPath() + "/", "");
 	}
 

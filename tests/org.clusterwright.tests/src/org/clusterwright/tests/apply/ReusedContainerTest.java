@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import org.clusterwright.apply.cib.ResourceChange;
-import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.document.Block;
@@ -35,7 +34,7 @@ class ReusedContainerTest {
 	private static List<String> procedure(String text) throws IOException {
 		Design earlier = SimulatedCluster.design(OLD);
 		Design design = SimulatedCluster.design(text);
-		return ProcedureDocument.of(Answers.offline(earlier, design), earlier, design).blocks().stream()
+		return Answers.procedure(Answers.offline(earlier, design), earlier, design).blocks().stream()
 				.filter(Block.Commands.class::isInstance).flatMap(block -> ((Block.Commands) block).lines().lines())
 				.toList();
 	}

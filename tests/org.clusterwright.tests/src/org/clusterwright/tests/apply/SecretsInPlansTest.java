@@ -47,7 +47,7 @@ class SecretsInPlansTest {
 	void olderVersionsOnTheNodesAreNotShown() throws IOException {
 		RecordedCluster cluster = new RecordedCluster("built", directory);
 		PLANTED.files("node1").stream().filter(file -> file.content().text().contains(PlantedSecrets.MARK))
-				.forEach(file -> cluster.answer("node1", "file " + Design.target(file),
+				.forEach(file -> cluster.answer("node1", "file " + file.pathOnNode(),
 						file.content().text().replace(PlantedSecrets.MARK, PlantedSecrets.MARK + "old")));
 		assertHidden(cluster);
 	}

@@ -19,6 +19,7 @@ import org.clusterwright.formats.setup.CopyFilesStep;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.model.stack.pacemaker.Distribution;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -50,7 +51,7 @@ class StorageCommandsTest {
 		Tool.require("drbdmeta");
 		// Not every file system for temporary files has direct I/O.
 		String probe = NodeStorage.FUNCTIONS.replace(" iflag=direct", "")
-				+ Scripts.resource(StorageSteps.class, "probe.sh");
+				+ DataLines.text(StorageSteps.class, "probe.sh");
 		assertEquals("metadata r/0 new\nmetadata r/0 inconsistent\nmetadata r/0 consistent\nmetadata r/0 new\n"
 				+ "metadata r/1 new\n", run(probe + """
 				change() { drbdmeta --force - "$@" > /dev/null 2>&1; metadata r/0 image 1; }
@@ -161,7 +162,7 @@ class StorageCommandsTest {
 	@Test
 	void aDeviceFileWithoutItsDeviceIsAbsent() {
 		Assumptions.assumeTrue(run("test -d /sys/dev/block && mknod drbd9999 b 147 9999").exit() == 0, "needs root");
-		assertEquals("", run(Scripts.resource(StorageSteps.class, "probe.sh") + "device drbd9999; disk drbd9999")
+		assertEquals("", run(DataLines.text(StorageSteps.class, "probe.sh") + "device drbd9999; disk drbd9999")
 				.output());
 	}
 }

@@ -67,9 +67,9 @@ record StoragePlan(ChangePlan plan, StorageSteps steps, List<String> fullStop, L
 			Map<String, String> sections = new HashMap<>(Map.of("storage", answers.apply(node)));
 			sections.put("marks", marks.getOrDefault(node, ""));
 			old.stream().flatMap(previous -> previous.files(node).stream()).forEach(file -> {
-				sections.put("file " + Design.target(file), file.content().text());
+				sections.put("file " + file.pathOnNode(), file.content().text());
 				if (file instanceof NativeFile.Patch) {
-					sections.put("patched " + Design.target(file), file.content().text());
+					sections.put("patched " + file.pathOnNode(), file.content().text());
 				}
 			});
 			nodes.add(new SurveyedNode(node, sections));

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibEdits;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
-import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.ChangePlan;
@@ -247,7 +246,7 @@ class StorageRefusalsTest {
 		ChangePlan plan = Answers.offline(before, after);
 		assertAccepted(plan);
 		assertHas(plan.summary(), "one node at a time", "moves the services");
-		String wait = ProcedureDocument.of(plan, before, after).markdown().lines()
+		String wait = Answers.procedure(plan, before, after).markdown().lines()
 				.filter(line -> line.contains("drbdadm dstate r")).findFirst().orElseThrow();
 		Map.of("UpToDate/UpToDate/Diskless", true, "Diskless/UpToDate/Diskless", false,
 				"Inconsistent/UpToDate/Diskless", false).forEach((states, passes) -> assertEquals(passes,

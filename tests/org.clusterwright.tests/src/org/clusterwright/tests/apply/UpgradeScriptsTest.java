@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.OfflineState;
 import org.clusterwright.apply.plan.StackUpgrade;
@@ -29,6 +28,7 @@ import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.setup.DebianUpgrade;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StagedNode;
 import org.clusterwright.tests.StartsPrograms;
@@ -191,7 +191,7 @@ class UpgradeScriptsTest {
 
 	@Test
 	void needsOnOneFileSystemAddUp() {
-		String script = Scripts.resource(StackUpgrade.class, "upgrade.sh");
+		String script = DataLines.text(StackUpgrade.class, "upgrade.sh");
 		node.program("df", "printf 'Filesystem Avail\\na 2500M\\n%s 2500M\\nc 300M\\n' $CACHE").with("CACHE", "a");
 		assertTrue(run(script).output().contains("/var/cache/apt has 2500 MiB free and needs 3000"));
 		node.with("CACHE", "b");

@@ -15,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.plan.ProcedureDocument;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.WrittenPasswords;
 import org.clusterwright.apply.step.ChangePlan;
@@ -145,7 +144,7 @@ class VendorRepositoryTest {
 		assertEquals(List.of(warning), plan.warnings());
 		assertTrue(plan.steps().getFirst().notes().contains(warning));
 		assertTrue(plan.undoSentence().contains("as root"), plan.undoSentence());
-		assertTrue(ProcedureDocument.of(plan, without, with).markdown().replaceAll("[\\s>]+", " ").contains(root));
+		assertTrue(Answers.procedure(plan, without, with).markdown().replaceAll("[\\s>]+", " ").contains(root));
 		assertTrue(BuildSteps.of(with.cluster()).find("repository-vendor").orElseThrow().text().contains(root));
 		assertEquals(List.of(), Answers.offline(with, without).warnings());
 	}

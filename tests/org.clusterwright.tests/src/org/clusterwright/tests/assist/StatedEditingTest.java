@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.apply.state.WrittenPasswords;
+import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Proposals;
@@ -88,7 +90,8 @@ class StatedEditingTest {
 
 	@Test
 	void whatNamesARemovedResourceGoesWithIt() {
-		Removal.Preview preview = Removal.preview(Designs.LANGUAGE, DESIGN, symbol("clone { primitive ").path());
+		GuidedEdit preview = GuidedEdit.of(Designs.LANGUAGE, DESIGN, Map.of(), (cluster, decisions) -> Removal
+				.remove(symbol("clone { primitive ").path().find(cluster).orElseThrow(), decisions));
 		assertEquals(DESIGN.replaceAll("(?m)^ *(clone|colocation) .*\n", "").replace("dns-clone then ", ""),
 				result(preview.result()));
 		assertEquals(3, preview.gone().size(), preview.gone()::toString);

@@ -117,7 +117,9 @@ class EveryStepLawTest {
 		Design design = change.after();
 		Shipment nothing = Shipment.empty(design.cluster(), new PackingList(List.of()));
 		return new ProcedureDocument(change.before(), design,
-				new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ)).write(change.plan(), back).blocks();
+				new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ)).scripted(change.plan(), back)
+				.document()
+				.blocks();
 	}
 
 	/** The sections of one chapter. */

@@ -79,7 +79,7 @@ final class FollowedCluster {
 		for (String name : design.nodeNames()) {
 			Node node = new Node();
 			for (NativeFile file : design.files(name)) {
-				node.disk.put(Design.target(file), file.content().text());
+				node.disk.put(file.pathOnNode(), file.content().text());
 			}
 			node.networkOnDisk = design;
 			node.boot();

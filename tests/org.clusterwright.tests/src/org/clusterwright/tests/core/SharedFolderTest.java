@@ -186,7 +186,7 @@ class SharedFolderTest {
 	void aProcessWaitsForAnother() throws Exception {
 		Path out = top.toRealPath().resolve("out");
 		Path other = top.resolve("other");
-		TreeWriter.write(TreeRequest.all(other, "d", files("one", "x")), new NullProgressMonitor());
+		TreeWriter.write(new TreeRequest(other, "d", files("one", "x"), _ -> true, TreeRequest.Edited.KEEP), new NullProgressMonitor());
 		Process process;
 		try (OutputLock lock = OutputLock.take(out.resolveSibling(".out.clusterwright-lock"), () -> { })) {
 			process = new ProcessBuilder(FlatJava.command(List.of("--enable-native-access=ALL-UNNAMED"), Writing.class.getName(), out.toString(), "two", "3")).redirectErrorStream(true).start();

@@ -46,7 +46,7 @@ class TreeWriterTest {
 	private static final List<TreeFile> FILES = List.of(file("one", "/etc/hosts", 0644, "hosts\n"), file("one", "/sbin/go.sh", 0755, "go\n"), file("two", "/etc/secret", 0600, "x\n"));
 
 	private static TreeUpdate write(Path directory, List<TreeFile> files) throws IOException {
-		return TreeWriter.write(TreeRequest.all(directory, "c", files), new NullProgressMonitor());
+		return TreeWriter.write(new TreeRequest(directory, "c", files, _ -> true, TreeRequest.Edited.KEEP), new NullProgressMonitor());
 	}
 
 	private static TreeUpdate.Changes changes(TreeUpdate update) {
@@ -55,7 +55,7 @@ class TreeWriterTest {
 
 	private static String refusal(Path directory) throws IOException {
 		TreeUpdate.Refused refused = assertInstanceOf(TreeUpdate.Refused.class, write(directory, FILES));
-		assertEquals(refused, TreeWriter.compare(TreeRequest.all(directory, "c", FILES)));
+		assertEquals(refused, TreeWriter.compare(new TreeRequest(directory, "c", FILES, _ -> true, TreeRequest.Edited.KEEP)));
 		return refused.reason();
 	}
 
@@ -128,7 +128,7 @@ class TreeWriterTest {
 		Files.writeString(out.resolve("one/etc/hosts"), "hosts\nmine\n");
 		Files.writeString(out.resolve("two/etc/secret"), "mine\n");
 		List<TreeFile> next = List.of(file("one", "/etc/hosts", 0644, "new hosts\n"), file("one", "/sbin/go.sh", 0755, "go on\n"));
-		assertEquals(TreeWriter.compare(TreeRequest.all(out, "c", next)), write(out, next));
+		assertEquals(TreeWriter.compare(new TreeRequest(out, "c", next, _ -> true, TreeRequest.Edited.KEEP)), write(out, next));
 		assertEquals("hosts\nmine\n", tree().get("out/one/etc/hosts"));
 		assertEquals("mine\n", tree().get("out/two/etc/secret"), "not in the design any more, but edited");
 		assertEquals("go on\n", tree().get("out/one/sbin/go.sh"));
@@ -195,7 +195,7 @@ class TreeWriterTest {
 		Path out = top.resolve("out");
 		write(out, FILES);
 		TreeMap<String, String> before = tree();
-		TreeUpdate.Refused refused = assertInstanceOf(TreeUpdate.Refused.class, TreeWriter.write(TreeRequest.all(out, "d", FILES), new NullProgressMonitor()));
+		TreeUpdate.Refused refused = assertInstanceOf(TreeUpdate.Refused.class, TreeWriter.write(new TreeRequest(out, "d", FILES, _ -> true, TreeRequest.Edited.KEEP), new NullProgressMonitor()));
 		assertEquals(TreeUpdate.Cause.OTHER_CLUSTER, refused.cause());
 		assertTrue(refused.reason().contains("of cluster c") && refused.reason().contains("Use another directory for d"), refused.reason());
 		assertEquals(before, tree());

@@ -52,7 +52,8 @@ class WindowsFilesTest {
 	}
 
 	private static TreeUpdate write(Path directory, TreeFile... files) throws IOException {
-		return TreeWriter.write(TreeRequest.all(directory, "c", List.of(files)), new NullProgressMonitor());
+		return TreeWriter.write(new TreeRequest(directory, "c", List.of(files), _ -> true, TreeRequest.Edited.KEEP),
+				new NullProgressMonitor());
 	}
 
 	private Map<String, String> everything() throws IOException {

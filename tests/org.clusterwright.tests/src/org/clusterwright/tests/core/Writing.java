@@ -20,7 +20,7 @@ public final class Writing {
 		List<TreeFile> files = IntStream.range(0, Integer.parseInt(args[2]))
 				.mapToObj(i -> new TreeFile(args[1], new NativePath("/etc/f" + i), 0644, "x".repeat(1000).getBytes(StandardCharsets.UTF_8))).toList();
 		try {
-			System.out.println(TreeWriter.write(TreeRequest.all(Path.of(args[0]), "c", files), new NullProgressMonitor()));
+			System.out.println(TreeWriter.write(new TreeRequest(Path.of(args[0]), "c", files, _ -> true, TreeRequest.Edited.KEEP), new NullProgressMonitor()));
 		} catch (IOException e) {
 			System.out.println(e.getMessage());
 			System.exit(2);

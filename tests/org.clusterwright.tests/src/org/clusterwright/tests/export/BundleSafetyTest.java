@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -205,18 +206,18 @@ class BundleSafetyTest {
 			int step = Math.max(1, chances / 10);
 			for (int chance = chances; chance > 0; chance -= step) {
 				Counting monitor = new Counting(chance);
-				assertThrows(OperationCanceledException.class, () -> BundleExport.write(request, monitor));
+				assertThrows(OperationCanceledException.class, () -> BundleExport.write(request, Optional.empty(), monitor).result());
 				assertEquals(before, Exports.tree(directory), format + " at " + chance);
 				assertEquals(before.keySet().stream().map(p -> p.split("/")[0]).distinct().sorted().toList(), names(directory));
 			}
 		}
-		assertThrows(OperationCanceledException.class, () -> BundleExport.write(pair(PAIR), new Counting(1)));
+		assertThrows(OperationCanceledException.class, () -> BundleExport.write(pair(PAIR), Optional.empty(), new Counting(1)).result());
 		assertFalse(Files.exists(out()), "a directory that was made for nothing");
 	}
 
 	private static int chances(BundleRequest request) throws IOException {
 		Counting monitor = new Counting(Integer.MAX_VALUE);
-		BundleExport.write(request, monitor);
+		BundleExport.write(request, Optional.empty(), monitor);
 		return monitor.asked.get();
 	}
 
@@ -320,7 +321,7 @@ class BundleSafetyTest {
 	@Test
 	void exportsOfOneDesktopIntoOneDirectoryWaitForEachOther() throws Exception {
 		try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
-			List<Callable<BundleExport.Result>> exports = Collections.nCopies(9, () -> BundleExport.write(pair(PAIR), new Counting(Integer.MAX_VALUE)));
+			List<Callable<BundleExport.Result>> exports = Collections.nCopies(9, () -> BundleExport.write(pair(PAIR), Optional.empty(), new Counting(Integer.MAX_VALUE)).result());
 			for (Future<BundleExport.Result> export : threads.invokeAll(exports)) {
 				assertInstanceOf(BundleExport.Result.Written.class, export.get());
 			}
@@ -368,7 +369,7 @@ class BundleSafetyTest {
 			Exports.write(Exports.request(PAIR, List.of(), directory, format));
 			TreeMap<String, String> before = Exports.tree(directory);
 			String name = format == BundleFormat.TAR_GZ ? "two.tar.gz" : "two/MANIFEST";
-			BundleExport.Result result = BundleExport.write(Exports.request(PAIR + "// new\n", List.of(), directory, format), new Meanwhile(() -> Files.writeString(directory.resolve(name), "mine")));
+			BundleExport.Result result = BundleExport.write(Exports.request(PAIR + "// new\n", List.of(), directory, format), Optional.empty(), new Meanwhile(() -> Files.writeString(directory.resolve(name), "mine"))).result();
 			assertTrue(assertInstanceOf(BundleExport.Result.Refused.class, result).reason().contains("was changed while the export was running"), result.toString());
 			before.put(name, "mine");
 			assertEquals(before, Exports.tree(directory));
@@ -381,10 +382,10 @@ class BundleSafetyTest {
 		Path precious = Files.writeString(Files.createDirectories(top.resolve("victim/new")).resolve("two.tar.gz"), "precious");
 		Files.setPosixFilePermissions(precious, PosixFilePermissions.fromString("rw-------"));
 		Path stage = out().resolve(".clusterwright-export-" + ProcessHandle.current().pid());
-		assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(pair(PAIR), new Meanwhile(() -> {
+		assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(pair(PAIR), Optional.empty(), new Meanwhile(() -> {
 			Files.move(stage, out().resolve("moved"));
 			return Files.createSymbolicLink(stage, top.resolve("victim"));
-		})));
+		})).result());
 		assertEquals("precious", Files.readString(precious));
 		assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(precious)));
 		assertTrue(Files.size(out().resolve("two.tar.gz")) > 100);

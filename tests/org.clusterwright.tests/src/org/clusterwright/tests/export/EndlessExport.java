@@ -2,6 +2,7 @@ package org.clusterwright.tests.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.core.bundle.export.BundleRequest;
@@ -23,8 +24,8 @@ public final class EndlessExport {
 		BundleRequest seven = request(7, directory, format);
 		BundleRequest eight = request(8, directory, format);
 		while (true) {
-			BundleExport.write(seven, new NullProgressMonitor());
-			BundleExport.write(eight, new NullProgressMonitor());
+			BundleExport.write(seven, Optional.empty(), new NullProgressMonitor());
+			BundleExport.write(eight, Optional.empty(), new NullProgressMonitor());
 		}
 	}
 }

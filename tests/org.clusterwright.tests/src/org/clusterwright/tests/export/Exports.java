@@ -65,11 +65,11 @@ final class Exports {
 	}
 
 	static BundleExport.Result.Written write(BundleRequest request) throws IOException {
-		return assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(request, new NullProgressMonitor()));
+		return assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(request, Optional.empty(), new NullProgressMonitor()).result());
 	}
 
 	static String refusal(BundleRequest request) throws IOException {
-		return assertInstanceOf(BundleExport.Result.Refused.class, BundleExport.write(request, new NullProgressMonitor())).reason();
+		return assertInstanceOf(BundleExport.Result.Refused.class, BundleExport.write(request, Optional.empty(), new NullProgressMonitor()).result()).reason();
 	}
 
 	/** An empty directory with what the archive holds, unpacked by a program of the system. */

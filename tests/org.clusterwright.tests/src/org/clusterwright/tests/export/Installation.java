@@ -66,7 +66,7 @@ final class Installation {
 		ParsedDesign parsed = Designs.LANGUAGE.validate(design);
 		Plan plan = (Plan) new Planner().plan(Stacks.effective(parsed.root().orElseThrow()), parsed.findings());
 		BundleRequest request = new BundleRequest("a.cluster", parsed, plan, List.of(), BundleFormat.DIRECTORY, directory, Optional.empty(), Optional.empty(), EPOCH);
-		assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(request, new NullProgressMonitor()));
+		assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(request, Optional.empty(), new NullProgressMonitor()).result());
 	}
 
 	/** A copy of an exported bundle, and beside it the tree of a fresh node: base files, a hosts file of its own, nothing else. */

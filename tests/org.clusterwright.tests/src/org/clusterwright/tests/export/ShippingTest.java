@@ -53,7 +53,7 @@ class ShippingTest {
 		Delivery first = delivery(DESIGN);
 		Files.createDirectories(folder.getParent());
 		BundleExport.write(new BundleRequest("earlier name.cluster", first.design(), first.plan(), List.of(), format,
-				folder, Optional.empty(), Optional.empty(), 0), new NullProgressMonitor());
+				folder, Optional.empty(), Optional.empty(), 0), Optional.empty(), new NullProgressMonitor()).result();
 		return folder;
 	}
 
@@ -99,7 +99,7 @@ class ShippingTest {
 	void sealedBundlesOfAChangeWithoutSecretsLackNothing() throws IOException {
 		Delivery change = delivery(DESIGN.replace("version 1", "version 2"))
 				.since(delivery(DESIGN).design(), Designs.LANGUAGE);
-		assertEquals(List.of(), MissingItems.of(change.shipment(true, false)));
+		assertEquals(List.of(), MissingItems.of(change.shipment(true, false), false));
 		assertFalse(change.script("", true).contains("gnupg2'"));
 	}
 

@@ -78,7 +78,7 @@ final class SiteNodes {
 		BundledChange change = BundledChange.scripted(new EarlierVersion(earlier.design(), earlier.plan()),
 				_ -> new ScriptedDocument(new DocumentBuilder().build("Change", ""), steps, back));
 		assertInstanceOf(BundleExport.Result.Written.class,
-				BundleExport.writeChange(request(2), Optional.of(change), new NullProgressMonitor()).result());
+				BundleExport.write(request(2), Optional.of(change), new NullProgressMonitor()).result());
 		for (String name : names) {
 			run(name, "sh " + bundle(name) + "/back/install.sh --yes", "").assertOk();
 		}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleExport;
@@ -25,7 +26,7 @@ public final class StarvedExport {
 		for (BundleFormat format : BundleFormat.values()) {
 			Path out = disk.resolve("out-" + format.word());
 			Path fill = disk.resolve("fill");
-			BundleExport.write(Exports.to(seven, out, format), new NullProgressMonitor());
+			BundleExport.write(Exports.to(seven, out, format), Optional.empty(), new NullProgressMonitor());
 			TreeMap<String, String> before = Exports.tree(out);
 			fill(fill);
 			starve(Exports.to(eight, out, format));
@@ -57,7 +58,7 @@ public final class StarvedExport {
 
 	private static void starve(BundleRequest request) {
 		try {
-			System.out.println("wrote more than there was room: " + BundleExport.write(request, new NullProgressMonitor()));
+			System.out.println("wrote more than there was room: " + BundleExport.write(request, Optional.empty(), new NullProgressMonitor()).result());
 		} catch (IOException e) {
 			System.out.println(request.format().word() + ": " + e.getMessage().replace(request.directory().toString(), "DIR"));
 		}

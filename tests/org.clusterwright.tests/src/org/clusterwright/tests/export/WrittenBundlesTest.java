@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -51,7 +52,7 @@ class WrittenBundlesTest {
 		WrittenTree tree = new WrittenTree(new WrittenPlace(directory, WrittenPlace.Shape.BUNDLES));
 		Plan plan = Exports.tutorial(directory, format).plan();
 		assertFalse(tree.states(plan, () -> false).exists());
-		BundleExport.write(Exports.tutorial(directory, format), new NullProgressMonitor());
+		BundleExport.write(Exports.tutorial(directory, format), Optional.empty(), new NullProgressMonitor());
 		WrittenTree.States states = tree.states(plan, () -> false);
 		assertEquals(plan.trees().stream().mapToInt(t -> t.files().size()).sum(), states.count(ExportState.SAME), states.toString());
 		Plan next = Exports.request(Designs.tutorial().replace("version 8", "version 9"), Designs.FORMATS, directory, format).plan();
@@ -79,7 +80,7 @@ class WrittenBundlesTest {
 
 	@Test
 	void aNodeThatWasNotExportedIsNew() throws IOException {
-		BundleExport.write(Exports.of(Exports.tutorial(top.resolve("out"), BundleFormat.TAR_GZ), List.of("an-node02")), new NullProgressMonitor());
+		BundleExport.write(Exports.of(Exports.tutorial(top.resolve("out"), BundleFormat.TAR_GZ), List.of("an-node02")), Optional.empty(), new NullProgressMonitor());
 		Plan plan = Exports.tutorial(top, BundleFormat.TAR_GZ).plan();
 		WrittenTree tree = new WrittenTree(new WrittenPlace(top.resolve("out"), WrittenPlace.Shape.BUNDLES));
 		NodeTree first = plan.trees().get(0);
@@ -95,7 +96,7 @@ class WrittenBundlesTest {
 		WrittenTree.States states = new WrittenTree(new WrittenPlace(directory, WrittenPlace.Shape.BUNDLES)).states(plan, () -> false);
 		assertEquals(ExportState.ERROR, states.of(HOSTS).orElseThrow());
 		// Cut in the middle of the second file.
-		BundleExport.write(Exports.tutorial(top.resolve("whole"), BundleFormat.TAR_GZ), new NullProgressMonitor());
+		BundleExport.write(Exports.tutorial(top.resolve("whole"), BundleFormat.TAR_GZ), Optional.empty(), new NullProgressMonitor());
 		byte[] whole = Files.readAllBytes(top.resolve("whole/an-node01.tar.gz"));
 		Files.write(directory.resolve("an-node01.tar.gz"), Arrays.copyOf(whole, whole.length / 2));
 		states = new WrittenTree(new WrittenPlace(directory, WrittenPlace.Shape.BUNDLES)).states(plan, () -> false);

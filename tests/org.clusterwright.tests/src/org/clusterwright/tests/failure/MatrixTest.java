@@ -78,7 +78,7 @@ class MatrixTest {
 
 	@Test
 	void aPairIsListedOnlyIfItIsWorseThanItsParts() {
-		List<String> pairs = Matrix.pairs(CLUSTER, () -> false).rows().stream().flatMap(r -> r.cases().stream()).map(Object::toString).toList();
+		List<String> pairs = Matrix.pairs(CLUSTER, () -> false, Matrix.Progress.NONE).rows().stream().flatMap(r -> r.cases().stream()).map(Object::toString).toList();
 		assertTrue(pairs.contains("[an-node01/power, switch2]"));
 		assertFalse(pairs.contains("[an-node01, switch2]"), "the BMC is on switch1");
 	}

@@ -70,7 +70,8 @@ class AddedFenceDeviceTest {
 	}
 
 	private static void add(Cluster design, String agent) {
-		NewFenceDevice device = new NewFenceDevice(design, agent);
+		NewFenceDevice device = new NewFenceDevice(design, agent, NewFenceDevice.freePdus(design).stream()
+				.filter(pdu -> pdu.getAddress() != null).findFirst());
 		Map<String, String> values = new HashMap<>();
 		for (NewFenceDevice.Input input : device.inputs()) {
 			String label = input.label();

@@ -71,7 +71,7 @@ class AddingTest {
 
 	private static Consumer<Cluster> volume(String place, String size, String point) {
 		return design -> {
-			NewVolume volume = new NewVolume(Statements.first(design, Service.class).orElseThrow());
+			NewVolume volume = new NewVolume(Statements.first(design, Service.class).orElseThrow(), Optional.empty());
 			volume.add(volume.places().stream().filter(one -> one.startsWith(place)).findFirst().orElseThrow(),
 					SizeInput.ofStorage(size), point);
 		};
@@ -224,7 +224,8 @@ class AddingTest {
 
 	private static Consumer<Cluster> device(String agent, Map<String, String> typed) {
 		return design -> {
-			NewFenceDevice device = new NewFenceDevice(design, agent);
+			NewFenceDevice device = new NewFenceDevice(design, agent, NewFenceDevice.freePdus(design).stream()
+					.filter(pdu -> pdu.getAddress() != null).findFirst());
 			Map<String, String> values = new HashMap<>(typed);
 			device.inputs().stream().filter(one -> !one.suggested().isEmpty())
 					.forEach(one -> values.putIfAbsent(one.label(), one.suggested()));

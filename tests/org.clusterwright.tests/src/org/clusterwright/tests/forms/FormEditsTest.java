@@ -53,6 +53,7 @@ import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.values.IpVersion;
 import org.clusterwright.tests.Designs;
 import org.eclipse.emf.ecore.EObject;
 import org.junit.jupiter.api.DynamicTest;
@@ -97,8 +98,8 @@ class FormEditsTest {
 		edits.put("move-nic-down", c -> Reordering.step(nic(c, 0), 1));
 		edits.put("unset-bond-of-nic", c -> ReferenceProperty.of(DesignPackage.Literals.NIC__BOND).erase(nic(c, 1)));
 		edits.put("set-switch-of-nic", c -> ReferenceProperty.of(DesignPackage.Literals.PLUGGED__SWITCH).write(nic(c, 1), "sw2"));
-		edits.put("set-node-address", c -> new NodeAddressProperty("bcn").write(node(c, "n01"), "10.20.0.11"));
-		edits.put("unset-node-address", c -> new NodeAddressProperty("sn").erase(node(c, "n02")));
+		edits.put("set-node-address", c -> new NodeAddressProperty("bcn", IpVersion.V4).write(node(c, "n01"), "10.20.0.11"));
+		edits.put("unset-node-address", c -> new NodeAddressProperty("sn", IpVersion.V4).erase(node(c, "n02")));
 		edits.put("unset-bmc", c -> new ChildProperty(DesignPackage.Literals.BMC, FeatureProperty.required(DesignPackage.Literals.BMC__ADDRESS), true).erase(node(c, "n01")));
 		edits.put("add-psu", c -> NodeEdits.addPsu(node(c, "n01"), Optional.empty()));
 		edits.put("set-list-of-node", c -> SettingProperty.of("aliases").write(node(c, "n02"), "two, zwei"));

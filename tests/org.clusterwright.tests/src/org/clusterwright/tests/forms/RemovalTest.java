@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
+import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.ElementPath;
@@ -30,7 +32,8 @@ class RemovalTest {
 		assertGoes("resource r1 ", List.of("volume group an1-vg0", "guest vm1", "vm vm1", "guest vm2", "vm vm2"), List.of());
 		assertGoes("volume vm0001_1 50%", List.of("guest vm1", "vm vm1"), List.of());
 		assertGoes("call pdu2 port 2", List.of("fence method pdu of an-node02"), List.of());
-		assertGoes("network ifn ", List.of("NIC on vbr2 in guest vm1", "NIC on vbr2 in guest vm2", "NIC on vbr2 in guest vm3", "NIC on vbr2 in guest vm4"),
+		assertGoes("network ifn ", List.of("NIC on vbr2 in guest vm1", "NIC on vbr2 in guest vm2", "NIC on vbr2 in guest vm3", "NIC on vbr2 in guest vm4",
+				"NIC eth5 of an-node02", "NIC eth2 of an-node02", "NIC eth5 of an-node01", "NIC eth2 of an-node01", "bond bond2"),
 				List.of());
 	}
 
@@ -46,7 +49,7 @@ class RemovalTest {
 		assertRefused("failover-domain only_n02 ", "only_n02 is still used by: service storage_n02. Assign another failover domain first; a service without one can run on any node.");
 		assertRefused("network bcn ", "bcn carries the cluster traffic. Give another network the cluster role first.");
 		assertRefused("network sn ", "DRBD replicates over sn. Give another network the replication role first.");
-		assertRefused("node an-node01 ", "This would break the design: two-node requires exactly two nodes; the cluster has 1.");
+		assertTrue(unasked("node an-node01 ").errors().toString().contains("two-node requires exactly two nodes; the cluster has 1"));
 	}
 
 	@Test
@@ -59,7 +62,7 @@ class RemovalTest {
 				drbd { resource r on sdb1 { peer a { address 10.1.0.1 }  peer b { address 10.1.0.2 } } }
 				""");
 		Network network = Designs.effective(text).networks().all().getLast().design();
-		EditResult result = Removal.preview(Designs.LANGUAGE, text, ElementPath.of(network)).result();
+		EditResult result = removal(text, ElementPath.of(network)).result();
 		assertEquals("DRBD resource r replicates over sn. Change the addresses of its hosts first.",
 				assertInstanceOf(EditResult.Rejected.class, result).reason());
 	}
@@ -74,25 +77,38 @@ class RemovalTest {
 				""");
 		Cluster cluster = Designs.LANGUAGE.parse(text).root().orElseThrow();
 		Disk own = Statements.first((org.clusterwright.model.design.Node) cluster.getStatements().get(0), Disk.class).orElseThrow();
-		assertEquals(List.of(), Removal.preview(Designs.LANGUAGE, text, ElementPath.of(own)).gone());
+		assertEquals(List.of(), removal(text, ElementPath.of(own)).gone());
 		Partition common = Statements.first(Statements.first(cluster, Disk.class).orElseThrow(), Partition.class).orElseThrow();
-		assertEquals(List.of("DRBD resource r0"), Removal.preview(Designs.LANGUAGE, text, ElementPath.of(common)).gone());
+		assertEquals(List.of("DRBD resource r0"), removal(text, ElementPath.of(common)).gone());
 	}
 
 	private static String assertGoes(String words, List<String> gone, List<String> changed) {
-		Removal.Preview preview = preview(words);
+		GuidedEdit preview = preview(words);
 		assertEquals(gone + " " + changed, preview.gone() + " " + preview.changed());
 		return Replacement.apply(TUTORIAL, assertInstanceOf(EditResult.Edited.class, preview.result(), preview::toString).replacements());
 	}
 
 	private static void assertRefused(String words, String reason) {
-		assertEquals(reason, assertInstanceOf(EditResult.Rejected.class, preview(words).result()).reason());
+		assertEquals(reason, assertInstanceOf(EditResult.Rejected.class, unasked(words).result()).reason());
+	}
+
+	private static GuidedEdit preview(String words) {
+		return removal(TUTORIAL, path(words));
+	}
+
+	/** As an edit of a generated file removes it, where nobody is asked. */
+	private static GuidedEdit unasked(String words) {
+		return GuidedEdit.of(Designs.LANGUAGE, TUTORIAL, Map.of(), (cluster, _) -> Removal.remove(path(words).find(cluster).orElseThrow()));
 	}
 
 	/** Of the statement that begins with some words. */
-	private static Removal.Preview preview(String words) {
+	private static ElementPath path(String words) {
 		EObject element = NodeModelUtils.findActualSemanticObjectFor(NodeModelUtils
 				.findLeafNodeAtOffset(Designs.LANGUAGE.parse(TUTORIAL).resource().orElseThrow().getParseResult().getRootNode(), TUTORIAL.indexOf(words)));
-		return Removal.preview(Designs.LANGUAGE, TUTORIAL, ElementPath.of(element));
+		return ElementPath.of(element);
+	}
+
+	private static GuidedEdit removal(String text, ElementPath path) {
+		return GuidedEdit.of(Designs.LANGUAGE, text, Map.of(), (cluster, decisions) -> Removal.remove(path.find(cluster).orElseThrow(), decisions));
 	}
 }

@@ -162,7 +162,7 @@ class ModelEditTest {
 		EditResult.Edited nothing = edited(editor.edit(text, c -> {
 		}));
 		assertEquals(List.of(), nothing.replacements());
-		String printed = editor.print(Designs.LANGUAGE.parse(text).root().orElseThrow());
+		String printed = editor.print(Designs.LANGUAGE.parse(text).root().orElseThrow(), _ -> List.of());
 		String comments = "(?m)^ *//.*\n| *//.*$|^ *\n";
 		String oneLine = "\\s+";
 		assertEquals(text.replaceAll(comments, "").replaceAll(oneLine, " "), printed.replaceAll(oneLine, " "));

@@ -23,6 +23,7 @@ import org.clusterwright.status.logs.LogLines;
 import org.clusterwright.status.logs.Severity;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Wait;
+import org.clusterwright.tests.remote.FollowedLogTest;
 import org.clusterwright.tests.remote.Sshd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,7 @@ class LiveTailTest {
 	}
 
 	private static void follow(LogIndex index, HostLink link, String file) {
-		index.follow(new LogFile("node", Instant.now(), 0, "node", () -> new JournalText(new FollowedLog(link, List.of(file), 100))));
+		index.follow(new LogFile("node", Instant.now(), 0, "node", () -> new JournalText(new FollowedLog(link, List.of(file), 100, new FollowedLogTest.Count()))));
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 import org.clusterwright.status.incidents.Diagnosis;
@@ -22,7 +23,8 @@ class PartialLogsTest {
 
 	private static Diagnosis judge(String folder, Predicate<String> kept) throws IOException {
 		return Verdicts.of(VerdictPropertiesTest.evidence(VerdictPropertiesTest.logs(folder).stream()
-				.map(log -> log.stream().filter(kept).toList()).toList(), EventRules.ours()));
+				.map(log -> log.stream().filter(kept).toList()).toList(), EventRules.ours()), Optional.empty(),
+				Long.MIN_VALUE, Long.MAX_VALUE);
 	}
 
 	private static Diagnosis until(String folder, String time) throws IOException {

@@ -16,6 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -84,7 +85,7 @@ class VerdictPropertiesTest {
 	}
 
 	private static Diagnosis judge(List<List<String>> logs, EventRules rules) throws IOException {
-		return Verdicts.of(evidence(logs, rules));
+		return Verdicts.of(evidence(logs, rules), Optional.empty(), Long.MIN_VALUE, Long.MAX_VALUE);
 	}
 
 	static LogEvidence evidence(List<List<String>> logs, EventRules rules) throws IOException {
@@ -240,7 +241,8 @@ class VerdictPropertiesTest {
 			logs(folder).forEach(log -> index.add(host(log), String.join("\n", log) + "\n"));
 			index.await();
 			assertEquals(causes(verdicts(logs(folder))),
-					causes(Verdicts.of(IndexedEvidence.of(index.lines())).verdicts()));
+					causes(Verdicts.of(IndexedEvidence.of(index.lines()), Optional.empty(), Long.MIN_VALUE,
+					Long.MAX_VALUE).verdicts()));
 		}
 	}
 }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.OcfAgents;
 import org.clusterwright.model.stack.pacemaker.PackagedAgents;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.clusterwright.apply.act.CibPush;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.formats.cib.Cib;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -55,7 +55,7 @@ class PatchVersionTest {
 		String load = new Cib().generate(Designs.effective(Designs.read("examples/nfs.cluster"))).get(1).content()
 				.text().replace("\nhere\n", "\n").replace(Cib.PATH.text(), "after");
 		scripts = Map.of("load", "set -- --replace --yes\n" + load,
-				"apply", "work=. admin_epoch=2 epoch=5 conflict=223\n" + Scripts.resource(CibPush.class, "push.sh"));
+				"apply", "work=. admin_epoch=2 epoch=5 conflict=223\n" + DataLines.text(CibPush.class, "push.sh"));
 	}
 
 	/** @param functions stand in for the programs of their names */

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(Wait.TEST_HANG_SECONDS)
 @StartsPrograms
-class FollowedLogTest {
+public class FollowedLogTest {
 	@TempDir
 	Path directory;
 
-	private static final class Count implements FollowedLog.Listener {
+	public static final class Count implements FollowedLog.Listener {
 		final AtomicInteger lost = new AtomicInteger();
 		final AtomicInteger gaps = new AtomicInteger();
 
@@ -66,8 +66,9 @@ class FollowedLogTest {
 		Path log = directory.resolve("messages");
 		write(log, 0, 500);
 		Count count = new Count();
-		try (Sshd sshd = Sshd.start(directory)) {
-			FollowedLog followed = new FollowedLog(sshd.host("node", "StrictHostKeyChecking accept-new"), SshQuestions.NOBODY, List.of(directory + "/none", log.toString()), 3, count);
+		try (Sshd sshd = Sshd.start(directory);
+				HostLink link = new HostLink(() -> sshd.host("node", "StrictHostKeyChecking accept-new"), SshQuestions.NOBODY)) {
+			FollowedLog followed = new FollowedLog(link, List.of(directory + "/none", log.toString()), 3, count);
 			BufferedReader lines = new BufferedReader(new InputStreamReader(followed, StandardCharsets.UTF_8));
 			expect(lines, 497, 500);
 			write(log, 500, 700);
@@ -111,13 +112,13 @@ class FollowedLogTest {
 		try (Sshd sshd = Sshd.start(directory)) {
 			SshHost host = sshd.host("node", "StrictHostKeyChecking accept-new");
 			try (HostLink link = new HostLink(() -> host, SshQuestions.NOBODY)) {
-				FollowedLog followed = new FollowedLog(link, List.of(log.toString()), 10);
+				FollowedLog followed = new FollowedLog(link, List.of(log.toString()), 10, new Count());
 				BufferedReader lines = new BufferedReader(new InputStreamReader(followed, StandardCharsets.UTF_8));
 				expect(lines, 0, 10);
 				sshd.cut();
 				write(log, 10, 20);
 				expect(lines, 10, 20);
-				FollowedLog other = new FollowedLog(link, List.of(log.toString()), 1);
+				FollowedLog other = new FollowedLog(link, List.of(log.toString()), 1, new Count());
 				assertEquals('l', other.read());
 				other.close();
 				write(log, 20, 30);

@@ -225,7 +225,7 @@ final class GuardCalls {
 		case "sbd-outlives?" -> Guards.sbdOutlives(node);
 		case "sbd-on-quorum?" -> Guards.sbdLivesOnQuorum(List.of(node));
 		case "sbd-trusts?" -> new SbdTrustsQuorum(List.of(node), Long.parseLong(option));
-		case "replica?" -> new ReplicaIsCurrent(ModelCluster.REPLICA, uname);
+		case "replica?" -> new ReplicaIsCurrent(ModelCluster.REPLICA, uname, false);
 		case "copies-current?" -> new CopiesAreCurrent(draft);
 		case "boot?" -> new BootFencesNobody(node);
 		case "logins-stay?" -> LoginsRemain.whileServicesMove();

@@ -218,7 +218,7 @@ enum Layout {
 	Map<String, String> files(String node) {
 		return installed.computeIfAbsent(node, _ -> {
 			Map<String, String> files = new HashMap<>();
-			design().files(node).forEach(file -> files.put(Design.target(file), withSecrets(file.content().text())));
+			design().files(node).forEach(file -> files.put(file.pathOnNode(), withSecrets(file.content().text())));
 			for (int number : List.of(1, 2)) {
 				String entry = Machine.STATE + "/journal/00000" + number;
 				files.put(entry + "/design.cluster", (number == 1 ? design("nodes") : design()).textWithoutPasswords());

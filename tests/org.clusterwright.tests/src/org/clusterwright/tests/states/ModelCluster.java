@@ -66,7 +66,7 @@ final class ModelCluster {
 		Design design = layout.design(change);
 		for (Machine node : nodes) {
 			design.files(node.name)
-					.forEach(file -> node.files.put(Design.target(file), Layout.withSecrets(file.content().text())));
+					.forEach(file -> node.files.put(file.pathOnNode(), Layout.withSecrets(file.content().text())));
 			node.files.put(Machine.STATE + "/applied.cluster", design.textWithoutPasswords());
 			configure(node, CibText.configurationOf(node.files.get("/etc/pacemaker/cib.xml")));
 		}

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.clusterwright.apply.act.Crash;
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
+import org.clusterwright.apply.drill.DrillScope;
 import org.clusterwright.apply.guard.DrbdCopy;
 import org.clusterwright.apply.job.Job;
 import org.clusterwright.apply.job.JobPlanner;
@@ -61,7 +62,7 @@ final class ModelSite implements Site {
 		Design design = cluster.layout.design();
 		ClusterState state = new Survey(shells, Place.SITE, _ -> "ask storage\nask drbd-disks\n" + DrbdCopy.SCRIPT
 				+ Crash.QUESTIONS + JobPlanner.questions(new Job(Job.Kind.DRILL, "", "",
-						List.of())) + Skip.asSection(cluster.checkedByHand()))
+						List.of(), DrillScope.USUAL)) + Skip.asSection(cluster.checkedByHand()))
 				.of(design, DesignNode.of(design.cluster()), List.of());
 		if (answering == null) {
 			answering = state.nodes().stream().map(SurveyedNode::name).toList();

@@ -129,9 +129,9 @@ final class Outcomes {
 		Design design = cluster.layout.design(order.change());
 		for (Machine node : targets) {
 			// The model applies no patch, and only that of LVM's filter ever changes.
-			design.files(node.name).stream().filter(file -> !Design.target(file).equals("/etc/lvm/lvm.conf"))
+			design.files(node.name).stream().filter(file -> !file.pathOnNode().equals("/etc/lvm/lvm.conf"))
 					.forEach(file -> done(Layout.withSecrets(file.content().text())
-							.equals(node.files.get(Design.target(file))), "a node lacks " + Design.target(file)));
+							.equals(node.files.get(file.pathOnNode())), "a node lacks " + file.pathOnNode()));
 			done(node.loadedCorosyncConf.equals(node.files.get(Machine.COROSYNC_CONF)), "corosync has old settings");
 			done(node.loadedSbdFile.equals(node.sbdFile()), "sbd has old settings");
 			done(node.hasLoadedFirewall || !order.change().equals("firewall"), "the firewall is old");

@@ -89,7 +89,7 @@ class ReplicaTest {
 		SurveyedNode a = new SurveyedNode("a", Map.of("monitor", monitor));
 		SurveyedNode b =
 				new SurveyedNode("b", Map.of("monitor", monitor + "replica db@b unknown its login is refused\n"));
-		ReplicaIsCurrent guard = new ReplicaIsCurrent("db", "b");
+		ReplicaIsCurrent guard = new ReplicaIsCurrent("db", "b", false);
 		assertHas(guard.violation(new ClusterState(List.of(a), Map.of("b", "no route"))).orElseThrow(),
 				"its node does not answer");
 		assertHas(guard.violation(new ClusterState(List.of(a, b), Map.of("c", "no route"))).orElseThrow(),
@@ -107,7 +107,7 @@ class ReplicaTest {
 				answer + "\n");
 		ClusterState state = new ClusterState(List.of(new SurveyedNode("a", answers), new SurveyedNode("b", answers)),
 				Map.of());
-		assertEquals(passes, new ReplicaIsCurrent("db", "b").violation(state).isEmpty());
+		assertEquals(passes, new ReplicaIsCurrent("db", "b", false).violation(state).isEmpty());
 	}
 
 	@ParameterizedTest

@@ -56,7 +56,8 @@ class SickStatusTest {
 	@Test
 	void anUnfinishedRollbackIsNotFinishedByAnApply() {
 		String said = machines.applying(new JournalEntry(1, 3, "root", "", "", JournalEntry.FAILED, 1, 1, "", "",
-				List.of(new JournalEntry.StepRecord("", "none", List.of(), true))).json()).status().judgements()
+				List.of(new JournalEntry.StepRecord("", "none", List.of(), true, "", List.of(), List.of()))).json())
+				.status().judgements()
 				.toString();
 		assertTrue(said.contains("rollback FILE") && !said.contains("apply FILE"), said);
 	}

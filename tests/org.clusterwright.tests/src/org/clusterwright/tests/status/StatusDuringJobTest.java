@@ -17,6 +17,7 @@ import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.JournalEntry.StepRecord;
 import org.clusterwright.apply.step.Effect;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.Concern;
 import org.clusterwright.status.Judgement;
@@ -108,7 +109,7 @@ class StatusDuringJobTest {
 					jobs.get(i));
 		}
 		Files.writeString(state.resolve("lock"), "id\nroot@desk\n2026-01-01T02:00:00Z\n");
-		String probe = Scripts.resource(Probe.class, "probe.sh").replace(Scripts.STATE, ".");
+		String probe = DataLines.text(Probe.class, "probe.sh").replace(Scripts.STATE, ".");
 		String report = Tool.run(state, "sh", "-c",
 				probe.substring(probe.indexOf("apply() {"), probe.indexOf("every 2 ")) + "apply").assertOk().output();
 		assertEquals("running a job (start), step 2 of 3", healthy().applying(report).status().summary());

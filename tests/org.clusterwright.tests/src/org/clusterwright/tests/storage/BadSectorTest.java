@@ -10,10 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
@@ -47,7 +47,7 @@ class BadSectorTest {
 		Files.writeString(directory.resolve("step.sh"),
 				step.substring(0, step.indexOf("\nhosts=")) + "\nmust_be_blank \"$disk\"; say accepted\n");
 		Files.writeString(directory.resolve("survey.sh"), NodeStorage.FUNCTIONS
-				+ Scripts.resource(StorageSteps.class, "probe.sh") + """
+				+ DataLines.text(StorageSteps.class, "probe.sh") + """
 				device "$disk"
 				drbdadm() {
 					case $1 in sh-resources) echo r ;; sh-ll-dev) echo "$disk" ;; *) echo - - - none 0 ;; esac

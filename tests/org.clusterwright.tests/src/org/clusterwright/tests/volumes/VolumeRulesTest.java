@@ -191,17 +191,17 @@ class VolumeRulesTest {
 	@Test
 	void filtersMatchLikeLvm() {
 		DeviceFilter seed = DeviceFilter.parse(List.of("a|/dev/drbd*|", "r/.*/"));
-		assertTrue(seed.accepts("/dev/drb") && seed.accepts("/dev/drbdd") && seed.accepts("/mnt/dev/drb1"));
+		assertTrue(seed.accepts(List.of("/dev/drb")) && seed.accepts(List.of("/dev/drbdd")) && seed.accepts(List.of("/mnt/dev/drb1")));
 		DeviceFilter ours = DeviceFilter.parse(List.of("a|^/dev/drbd[0-9]+$|", "r|.*|"));
-		assertTrue(ours.accepts("/dev/drbd10") && !ours.accepts("/dev/drb") && !ours.accepts("/dev/drbd") && !ours.accepts("/dev/sda5"));
+		assertTrue(ours.accepts(List.of("/dev/drbd10")) && !ours.accepts(List.of("/dev/drb")) && !ours.accepts(List.of("/dev/drbd")) && !ours.accepts(List.of("/dev/sda5")));
 		DeviceFilter rich = DeviceFilter.parse(List.of("r{^/dev/(sd[a-c]|hd[^a])[0-9]*$}", "a|x?y\\.z|"));
-		assertTrue(!rich.accepts("/dev/sdb5") && !rich.accepts("/dev/hdb") && rich.accepts("/dev/hda") && rich.accepts("/dev/sdd"));
+		assertTrue(!rich.accepts(List.of("/dev/sdb5")) && !rich.accepts(List.of("/dev/hdb")) && rich.accepts(List.of("/dev/hda")) && rich.accepts(List.of("/dev/sdd")));
 		DeviceFilter hard = DeviceFilter.parse(List.of("a|" + "(((a*)*)*)*".repeat(20) + "b|", "r|.*|"));
-		assertTrue(!hard.accepts("a".repeat(200)));
+		assertTrue(!hard.accepts(List.of("a".repeat(200))));
 	}
 
 	private static boolean accepts(String design, String device) {
-		return DeviceFilter.parse(Designs.effective(design).lvmConfiguration().filter().value()).accepts(device);
+		return DeviceFilter.parse(Designs.effective(design).lvmConfiguration().filter().value()).accepts(List.of(device));
 	}
 
 	@Test

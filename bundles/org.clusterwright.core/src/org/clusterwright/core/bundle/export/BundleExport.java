@@ -26,7 +26,6 @@ import org.clusterwright.core.bundle.Tarball;
 import org.clusterwright.core.bundle.packing.BundledChange;
 import org.clusterwright.core.bundle.packing.SecretFiles;
 import org.clusterwright.core.bundle.packing.Shipment;
-import org.clusterwright.core.document.Document;
 import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
@@ -80,22 +79,6 @@ public final class BundleExport {
 		}
 	}
 
-	/**
-	 * To be called off the UI thread.
-	 *
-	 * @throws IOException when the disk does not play along, or a file of the user's is not what it should be; the directory is then as it was
-	 * @throws org.eclipse.core.runtime.OperationCanceledException when cancelled; the directory is then as it was
-	 */
-	public static Result write(BundleRequest request, IProgressMonitor monitor) throws IOException {
-		return write(request, Map.of(), monitor);
-	}
-
-	/** @param documents further ones for every bundle, by their file names without the extension */
-	public static Result write(BundleRequest request, Map<String, Document> documents, IProgressMonitor monitor)
-			throws IOException {
-		return write(request, documents, Optional.empty(), monitor).result();
-	}
-
 	/** @param shipment what the bundles carry, if they were written */
 	public record Outcome(Result result, Optional<Shipment> shipment) {
 		public static Outcome refused(String reason) {
@@ -104,13 +87,8 @@ public final class BundleExport {
 	}
 
 	/** With the procedure for a change and the files for its way back, if there is one. */
-	public static Outcome writeChange(BundleRequest request, Optional<BundledChange> change, IProgressMonitor monitor)
+	public static Outcome write(BundleRequest request, Optional<BundledChange> change, IProgressMonitor monitor)
 			throws IOException {
-		return write(request, Map.of(), change, monitor);
-	}
-
-	private static Outcome write(BundleRequest request, Map<String, Document> documents, Optional<BundledChange> change,
-			IProgressMonitor monitor) throws IOException {
 		// The procedure of a change refuses the errors that its cluster does not have yet.
 		boolean isRefused = change.isEmpty() ? request.design().hasErrors()
 				: request.design().hasMistakes() && !request.design().mayDescribeRunningCluster();
@@ -127,7 +105,7 @@ public final class BundleExport {
 		}
 		String name = request.design().root().get().getName();
 		BundleExport export = new BundleExport(request, name == null ? "" : name, monitor);
-		Result result = export.write(documents, change);
+		Result result = export.write(change);
 		return new Outcome(result, result instanceof Result.Written ? Optional.of(export.contents.shipment()) : Optional.empty());
 	}
 
@@ -148,7 +126,7 @@ public final class BundleExport {
 		return bundles;
 	}
 
-	private Result write(Map<String, Document> documents, Optional<BundledChange> change) throws IOException {
+	private Result write(Optional<BundledChange> change) throws IOException {
 		Optional<String> complaint = complaintOfNames().or(this::complaintOfNodes);
 		if (complaint.isPresent()) {
 			return new Result.Refused(complaint.get());
@@ -162,7 +140,6 @@ public final class BundleExport {
 		List<Bundle> bundles = new ArrayList<>();
 		contents = new BundleContents(request, change, true);
 		described = ManagedFiles.describedIn(trees, contents.cluster());
-		documents.forEach(contents::document);
 		List<BundleEntry> common = request.format() == BundleFormat.TAR_GZ ? contents.common() : List.of();
 		Thread.ofPlatform().daemon().name("export").start(() -> {
 			deflated.prepare(common);

@@ -3,7 +3,6 @@ package org.clusterwright.core.bundle.export;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +13,7 @@ import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.DataLines;
 
 /** The scripts of a bundle. Each stands alone on the node: shared code from {@code parts} and the stack's file from {@code platforms} are inlined. */
 public final class BundleScripts {
@@ -58,13 +58,6 @@ public final class BundleScripts {
 	}
 
 	private static String resource(String name) {
-		try (InputStream in = BundleScripts.class.getResourceAsStream("scripts/" + name)) {
-			if (in == null) {
-				throw new IllegalStateException("there is no script " + name);
-			}
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		} catch (IOException e) {
-			throw new UncheckedIOException(e);
-		}
+		return DataLines.text(BundleScripts.class, "scripts/" + name);
 	}
 }

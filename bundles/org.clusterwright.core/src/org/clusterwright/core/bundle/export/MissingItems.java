@@ -20,11 +20,6 @@ public final class MissingItems {
 	private MissingItems() {
 	}
 
-	/** A line for each kind of item that is missing, with what follows from that. Empty if nothing is. */
-	public static List<String> of(Shipment shipment) {
-		return of(shipment, false);
-	}
-
 	/** @param isOnline whether the nodes can download packages, so that none is missing */
 	public static List<String> of(Shipment shipment, boolean isOnline) {
 		Map<Kind, List<String>> missing = new EnumMap<>(Kind.class);

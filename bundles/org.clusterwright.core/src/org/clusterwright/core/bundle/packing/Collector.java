@@ -19,13 +19,13 @@ import org.clusterwright.formats.setup.DebianSuites;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.formats.setup.SoftwareSteps;
 import org.clusterwright.formats.setup.UpdateScript;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.Vendor;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.text.ShellQuote;
 
 /** Writes the shell script that fetches a packing list's packages and images. apt, dnf and podman do the resolving. */

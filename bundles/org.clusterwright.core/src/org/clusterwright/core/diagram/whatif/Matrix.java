@@ -57,11 +57,6 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 		return Stream.concat(Parts.of(cluster).all().stream(), Parts.of(cluster).undescribed().stream()).toList();
 	}
 
-	/** The pairs that are worse than either of their parts alone. */
-	public static Matrix pairs(EffectiveCluster cluster, BooleanSupplier cancelled) {
-		return pairs(cluster, cancelled, Progress.NONE);
-	}
-
 	/** The same, with progress. */
 	public static Matrix pairs(EffectiveCluster cluster, BooleanSupplier cancelled, Progress progress) {
 		Rows rows = new Rows(cluster);

@@ -4,11 +4,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.diagram.ConstraintScene;
 import org.clusterwright.core.diagram.Scene;
-import org.clusterwright.core.diagram.Shape;
 import org.clusterwright.core.diagram.Shape.Box;
 import org.clusterwright.core.diagram.Shape.Kind;
 import org.clusterwright.core.diagram.Shape.Link;
@@ -53,17 +52,8 @@ public final class PartBoxes {
 
 	/** The plug at the end of a cable that passes within {@code reach} of a point. */
 	public static Optional<Box> plugNear(Scene scene, int x, int y, int reach) {
-		return scene.shapes().stream().filter(Link.class::isInstance).map(Link.class::cast).filter(link -> passes(link, x, y, reach)).map(link -> link.points().getLast())
+		return scene.shapes().stream().filter(Link.class::isInstance).map(Link.class::cast).filter(link -> ConstraintScene.passes(link, x, y, reach)).map(link -> link.points().getLast())
 				.flatMap(end -> scene.at(end.x(), end.y()).stream()).filter(b -> b.kind() == Kind.PLUG).findFirst();
-	}
-
-	private static boolean passes(Link link, int x, int y, int reach) {
-		return IntStream.range(1, link.points().size()).anyMatch(i -> {
-			Shape.Point from = link.points().get(i - 1);
-			Shape.Point to = link.points().get(i);
-			return x >= Math.min(from.x(), to.x()) - reach && x <= Math.max(from.x(), to.x()) + reach && y >= Math.min(from.y(), to.y()) - reach
-					&& y <= Math.max(from.y(), to.y()) + reach;
-		});
 	}
 
 	/** A plug lies outside its node's frame, and the port of a replication network on its edge. */

@@ -3,6 +3,7 @@ package org.clusterwright.core.diagram.whatif;
 import java.util.List;
 import java.util.function.BiConsumer;
 
+import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.Fence;
@@ -21,7 +22,7 @@ public final class PredictionJson {
 
 	public static JsonObject of(Prediction prediction) {
 		JsonObject json = new JsonObject();
-		json.add("parts", texts(prediction.failed().stream().map(Part::name).toList()));
+		json.add("parts", JsonArrays.of(prediction.failed().stream().map(Part::name).toList()));
 		json.addProperty("outcome", word(prediction.verdict()));
 		json.addProperty("summary", prediction.summary());
 		json.addProperty("seconds", prediction.millis() / 1000.0);
@@ -35,16 +36,10 @@ public final class PredictionJson {
 		}));
 		json.add("services", objects(prediction.services(), PredictionJson::fate));
 		json.add("timeline", objects(prediction.timeline(), PredictionJson::step));
-		json.add("unknowns", texts(prediction.unknowns()));
-		json.add("assumptions", texts(prediction.assumptions()));
+		json.add("unknowns", JsonArrays.of(prediction.unknowns()));
+		json.add("assumptions", JsonArrays.of(prediction.assumptions()));
 		json.add("resources", objects(prediction.resources(), PredictionJson::resource));
 		return json;
-	}
-
-	public static JsonArray texts(List<String> texts) {
-		JsonArray array = new JsonArray();
-		texts.forEach(array::add);
-		return array;
 	}
 
 	private static void fence(Fence fence, JsonObject to) {
@@ -52,7 +47,7 @@ public final class PredictionJson {
 		to.addProperty("by", fence.by().name().value());
 		to.addProperty("result", word(fence.result()));
 		to.addProperty("method", fence.method().orElse(null));
-		to.add("failedMethods", texts(fence.failedMethods()));
+		to.add("failedMethods", JsonArrays.of(fence.failedMethods()));
 		to.add("hit", nodes(fence.hit()));
 		to.addProperty("seconds", fence.atMillis() / 1000.0);
 	}
@@ -92,7 +87,7 @@ public final class PredictionJson {
 	}
 
 	private static JsonArray nodes(List<EffectiveNode> nodes) {
-		return texts(nodes.stream().map(n -> n.name().value()).toList());
+		return JsonArrays.of(nodes.stream().map(n -> n.name().value()).toList());
 	}
 
 	private static String word(Enum<?> constant) {

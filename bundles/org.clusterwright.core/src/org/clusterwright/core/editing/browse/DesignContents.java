@@ -115,7 +115,7 @@ public final class DesignContents {
 		Stream<NativeFile> configurationFirst = node.files().stream().sorted(Comparator.comparing(DesignContents::isStep));
 		return heading("Files/" + node.name(), "Node", node.name(), configurationFirst.map(file -> {
 			FileRef ref = new FileRef(node.name(), file.path().text());
-			String path = pathOnNode(file);
+			String path = file.pathOnNode();
 			int slash = path.lastIndexOf('/');
 			return new Entry("Files/" + ref.relative(), "File", path.substring(slash + 1), path.substring(0, slash), Optional.empty(), Optional.empty(),
 					Optional.of(ref), List.of());
@@ -124,11 +124,6 @@ public final class DesignContents {
 
 	static boolean isStep(NativeFile file) {
 		return file.path().text().startsWith(NativeFile.Step.DIRECTORY);
-	}
-
-	/** A patch goes by the name of the file it changes. */
-	static String pathOnNode(NativeFile file) {
-		return (file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text();
 	}
 
 	private static Entry heading(String key, String kind, String title, List<Entry> rows) {

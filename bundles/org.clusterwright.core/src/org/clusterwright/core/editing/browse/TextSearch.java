@@ -44,7 +44,7 @@ public final class TextSearch {
 		for (NodeTree node : plan.map(Plan::trees).orElse(List.of())) {
 			for (NativeFile file : node.files()) {
 				FileRef ref = new FileRef(node.name(), file.path().text());
-				for (Hit hit : scan(pattern, file.content().text(), List.of(ref), DesignContents.pathOnNode(file))) {
+				for (Hit hit : scan(pattern, file.content().text(), List.of(ref), file.pathOnNode())) {
 					merged.merge(new Line(ref.path(), hit.place().line(), hit.line()), hit, TextSearch::merge);
 				}
 			}

@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.model.text.WordList;
 import org.eclipse.emf.ecore.EObject;
 
 /** Changes of the cluster as a whole, and what an overview says of it. */
@@ -38,13 +39,9 @@ public final class ClusterEdits {
 
 	/** "2 nodes, 3 networks, 4 guests, 2 services". */
 	public static Effective<String> counts(EffectiveCluster cluster) {
-		String text = String.join(", ", count(cluster.nodes().size(), "node"), count(cluster.networks().all().size(), "network"), count(cluster.guests().all().size(), "guest"),
-				count((int) cluster.services().all().stream().filter(s -> !s.isVm()).count(), "service"));
+		String text = String.join(", ", WordList.count(cluster.nodes().size(), "node"), WordList.count(cluster.networks().all().size(), "network"), WordList.count(cluster.guests().all().size(), "guest"),
+				WordList.count((int) cluster.services().all().stream().filter(s -> !s.isVm()).count(), "service"));
 		return Effective.derived(text, cluster.design(), "the contents of the design");
-	}
-
-	private static String count(int number, String word) {
-		return number + " " + word + (number == 1 ? "" : "s");
 	}
 
 	/** "2 in all, 1 needed". */

@@ -3,6 +3,8 @@ package org.clusterwright.core.editing.edits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+
+import org.clusterwright.dsl.ide.ElementPath;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 import org.eclipse.emf.ecore.util.EcoreUtil;
@@ -32,16 +34,11 @@ public final class IncomingReferences {
 			if (!elements.contains(from)) {
 				for (EReference feature : from.eClass().getEAllReferences()) {
 					if (!feature.isContainment() && !feature.isContainer()) {
-						targets(from, feature).stream().filter(elements::contains).forEach(to -> found.add(new Use(from, feature, to)));
+						ElementPath.contents(from, feature).stream().filter(elements::contains).forEach(to -> found.add(new Use(from, feature, to)));
 					}
 				}
 			}
 		});
 		return found;
-	}
-
-	private static List<EObject> targets(EObject from, EReference feature) {
-		Object value = from.eGet(feature);
-		return value instanceof List<?> list ? list.stream().map(EObject.class::cast).toList() : value instanceof EObject e ? List.of(e) : List.of();
 	}
 }

@@ -46,10 +46,6 @@ public final class NewVolume {
 	private final List<EffectiveResource> started;
 	private Optional<Size> newDisk = Optional.empty();
 
-	public NewVolume(Service service) {
-		this(service, Optional.empty());
-	}
-
 	/** @param row the storage that the user has selected for it */
 	public NewVolume(Service service, Optional<EObject> row) {
 		this(service, Stacks.effective((Cluster) service.eContainer()), row);

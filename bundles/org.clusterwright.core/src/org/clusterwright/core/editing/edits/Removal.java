@@ -12,10 +12,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.dsl.ide.ClusterEditor;
-import org.clusterwright.dsl.ide.ClusterLanguage;
-import org.clusterwright.dsl.ide.EditResult;
-import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.connections.ReplicationNetworks;
 import org.clusterwright.model.design.Block;
@@ -61,14 +57,6 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
  * loses the reference. Refused where something else would silently work otherwise then.
  */
 public final class Removal {
-	/** What removing an element does. {@code gone} are the names of what goes with it, {@code changed} of what only loses it; {@code result} is the edit, or why it cannot be. */
-	public record Preview(String title, List<String> gone, List<String> changed, EditResult result) {
-		public Preview {
-			gone = List.copyOf(gone);
-			changed = List.copyOf(changed);
-		}
-	}
-
 	/** An element by its name, which it has only as long as it is where it was. */
 	private record Told(String name, EObject element, List<EObject> owners) {
 		Told(EObject element, String addition) {
@@ -89,35 +77,16 @@ public final class Removal {
 	private final List<Told> changed = new ArrayList<>();
 	private final List<String> renamed = new ArrayList<>();
 
-	private final List<String> orphans = new ArrayList<>();
 	private final NamedUses uses;
-
-	private Removal(EObject asked) {
-		this(asked, new Decisions(Map.of()));
-	}
 
 	private Removal(EObject asked, Decisions decisions) {
 		this.asked = asked;
 		uses = new NamedUses(this, decisions);
 	}
 
-	/** Works out the removal of an element of a text, and whether the design stands it. Asks all rules: not for the UI thread. */
-	public static Preview preview(ClusterLanguage language, String text, ElementPath path) {
-		List<Removal> made = new ArrayList<>();
-		List<String> title = new ArrayList<>(List.of(""));
-		EditResult result = new ClusterEditor(language).editSoundly(text, cluster -> {
-			EObject element = path.find(cluster).orElseThrow(() -> new RefusedEdit("This is no longer in the design."));
-			title.set(0, ElementNames.of(element));
-			Removal removal = new Removal(element);
-			made.add(removal);
-			removal.run();
-		});
-		return made.isEmpty() ? new Preview(title.get(0), List.of(), List.of(), result) : made.get(0).preview(title.get(0), result);
-	}
-
 	/** Removes an element from a model that is being edited. */
 	public static void remove(EObject element) {
-		new Removal(element).run();
+		new Removal(element, new Decisions(Map.of())).run();
 	}
 
 	/** As {@link #remove(EObject)}, but asks what becomes of its users, and tells what goes or changes with it. */
@@ -156,9 +125,7 @@ public final class Removal {
 		} else {
 			removal.takeAsked();
 		}
-		Preview told = removal.preview("", new EditResult.Edited(List.of()));
-		told.gone().forEach(decisions::removes);
-		told.changed().forEach(decisions::changes);
+		removal.tell(decisions);
 		if (element instanceof Node node) {
 			new NodeCount(cluster, decisions).follow(node.getVotes() == null ? -1 : -node.getVotes());
 			new DiskPlacement(cluster, decisions).release();
@@ -191,7 +158,7 @@ public final class Removal {
 		ConfigReferences references = new ConfigReferences(asked);
 		refuse();
 		takeAsked();
-		orphans.addAll(references.removeOrphans());
+		references.removeOrphans();
 	}
 
 	private void takeAsked() {
@@ -204,11 +171,11 @@ public final class Removal {
 		}
 	}
 
-	private Preview preview(String title, EditResult result) {
+	private void tell(Decisions decisions) {
 		// What is a part of something that goes need not be told.
-		List<String> others = gone.stream().filter(g -> g.owners().stream().noneMatch(taken::contains)).map(Told::name).toList();
+		gone.stream().filter(g -> g.owners().stream().noneMatch(taken::contains)).map(Told::name).forEach(decisions::removes);
 		Stream<String> left = changed.stream().filter(c -> !taken.contains(c.element()) && c.owners().stream().noneMatch(taken::contains)).map(Told::name).distinct();
-		return new Preview(title, Stream.concat(others.stream(), orphans.stream()).toList(), Stream.concat(left, renamed.stream()).toList(), result);
+		Stream.concat(left, renamed.stream()).forEach(decisions::changes);
 	}
 
 	private void refuse() {

@@ -191,7 +191,7 @@ public final class StorageEdits {
 				.map(placed -> placed.sectors() * disk.sectorSize().value()));
 	}
 
-	static SizeAmount amount(Size size) {
+	public static SizeAmount amount(Size size) {
 		SizeAmount amount = MAKE.createSizeAmount();
 		amount.setSize(size);
 		return amount;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 
-import org.clusterwright.model.catalog.DataLines;
+import org.clusterwright.model.text.DataLines;
 
 /** What the types of resources are for. */
 public final class ResourceTypes {

@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignFactory;
@@ -18,8 +16,6 @@ import org.clusterwright.model.design.RestAmount;
 import org.clusterwright.model.design.SectorAmount;
 import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.design.VolumeGroup;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Counts;
@@ -28,7 +24,7 @@ import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
 /** How much of something: a size, a number of sectors, a share, or the rest. Typed as the design writes it; it cannot be left out. */
-public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Code> codes) implements Property {
+public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Code> codes) implements FeatureBacked {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 	private static final Pattern SECTORS = Pattern.compile("(\\S+)\\s+sectors?");
 	private static final Pattern SHARE = Pattern.compile("(\\S+%)\\s*(?:of\\s+)?(\\S+)");
@@ -58,11 +54,6 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 			case RestAmount a -> "rest";
 			case null, default -> "";
 		};
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return written(owner).map(t -> Effective.set(t, owner, feature));
 	}
 
 	@Override
@@ -139,16 +130,6 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 		} catch (IllegalArgumentException e) {
 			return Optional.of(e.getMessage());
 		}
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return Regions.of(owner, feature);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return FeatureHelp.of(owner, feature);
 	}
 
 	@Override

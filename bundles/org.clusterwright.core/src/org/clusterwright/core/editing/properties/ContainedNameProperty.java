@@ -8,18 +8,14 @@ import org.clusterwright.core.editing.edits.DependentWords;
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.IncomingReferences;
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.dsl.ide.Renaming;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 import org.eclipse.emf.ecore.EStructuralFeature;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** The name of a small element in the head of another: a network's bridge, a volume's GFS2. Erasing removes the element, unless others use it. */
-public record ContainedNameProperty(EReference feature) implements Property {
+public record ContainedNameProperty(EReference feature) implements FeatureBacked {
 	public ContainedNameProperty {
 		Objects.requireNonNull(feature);
 	}
@@ -35,11 +31,6 @@ public record ContainedNameProperty(EReference feature) implements Property {
 	@Override
 	public Optional<String> written(EObject owner) {
 		return held(owner).map(e -> (String) e.eGet(name()));
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return written(owner).map(t -> Effective.set(t, owner, feature));
 	}
 
 	@Override
@@ -69,15 +60,5 @@ public record ContainedNameProperty(EReference feature) implements Property {
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		return text.isBlank() ? Optional.of("A name is required.") : Optional.empty();
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return Regions.of(owner, feature);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return FeatureHelp.of(owner, feature);
 	}
 }

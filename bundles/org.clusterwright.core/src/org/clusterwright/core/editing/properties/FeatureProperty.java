@@ -9,13 +9,9 @@ import org.clusterwright.core.editing.edits.DependentWords;
 import org.clusterwright.core.editing.edits.Renames;
 import org.clusterwright.core.editing.edits.Renumbering;
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
@@ -30,7 +26,7 @@ import org.eclipse.emf.ecore.EEnum;
 import org.eclipse.emf.ecore.EObject;
 
 /** A value in an element's head: a name, a number, an address, a flag, a word of a fixed set. A name is changed with all that refer to it. */
-public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<Derivation> derivation, Set<Code> codes) implements Property {
+public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<Derivation> derivation, Set<Code> codes) implements FeatureBacked {
 	public FeatureProperty {
 		Objects.requireNonNull(feature);
 		Objects.requireNonNull(derivation);
@@ -67,11 +63,6 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 			case Enumerator word -> word.getValue() == 0 ? Optional.empty() : Optional.of(word.getLiteral());
 			default -> Optional.of(value.toString());
 		};
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return derivation.isPresent() ? derivation.get().of(cluster, owner).map(e -> e.map(Derivation::text)) : written(owner).map(t -> Effective.set(t, owner, feature));
 	}
 
 	@Override
@@ -141,16 +132,6 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 			return Optional.of(e.getMessage());
 		}
 		return feature == DesignPackage.Literals.NAMED__NAME && owner instanceof Named named ? Renames.complaint(named, text.strip()) : DependentWords.missing(owner, feature);
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return Regions.of(owner, feature);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return FeatureHelp.of(owner, feature);
 	}
 
 	@Override

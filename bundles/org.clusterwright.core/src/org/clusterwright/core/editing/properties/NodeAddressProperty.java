@@ -27,11 +27,6 @@ public record NodeAddressProperty(String network, IpVersion version) implements 
 		Objects.requireNonNull(network);
 	}
 
-	/** The IPv4 address. */
-	public NodeAddressProperty(String network) {
-		this(network, IpVersion.V4);
-	}
-
 	private Optional<NodeAddress> statement(EObject owner) {
 		return owner instanceof Node node
 				? Statements.all(node, NodeAddress.class).stream().filter(a -> a.getNetwork() != null && network.equals(a.getNetwork().getName()))

@@ -46,7 +46,6 @@ final class ParameterSpecs {
 			case ValueType.Ip t -> List.<String> of();
 			case ValueType.Subnet t -> List.<String> of();
 			case ValueType.Form t -> List.<String> of();
-			case ValueType.Hardware t -> List.<String> of();
 			case ValueType.Path t -> List.<String> of();
 			case ValueType.Written t -> List.<String> of();
 			case ValueType.Ports t -> List.<String> of();

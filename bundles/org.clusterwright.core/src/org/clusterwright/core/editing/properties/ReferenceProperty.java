@@ -7,15 +7,12 @@ import org.clusterwright.core.editing.edits.DependentWords;
 import org.clusterwright.core.editing.edits.ReferenceCandidates;
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.dsl.validation.Wording;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
 /** A reference of an element to one other, by its name. */
-public record ReferenceProperty(EReference feature, boolean isOptional, Optional<Derivation> derivation) implements Property {
+public record ReferenceProperty(EReference feature, boolean isOptional, Optional<Derivation> derivation) implements FeatureBacked {
 	public ReferenceProperty {
 		Objects.requireNonNull(feature);
 		Objects.requireNonNull(derivation);
@@ -45,11 +42,6 @@ public record ReferenceProperty(EReference feature, boolean isOptional, Optional
 	}
 
 	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return derivation.isPresent() ? derivation.get().of(cluster, owner).map(e -> e.map(Derivation::text)) : written(owner).map(t -> Effective.set(t, owner, feature));
-	}
-
-	@Override
 	public void write(EObject owner, String text) {
 		owner.eSet(feature, ReferenceCandidates.find(owner, feature.getEReferenceType(), text.strip()).orElseThrow(() -> new RefusedEdit(missing(text))));
 		DependentWords.written(owner, feature);
@@ -71,16 +63,6 @@ public record ReferenceProperty(EReference feature, boolean isOptional, Optional
 	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		return ReferenceCandidates.find(owner, feature.getEReferenceType(), text.strip()).isPresent() ? Optional.empty() : Optional.of(missing(text));
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return Regions.of(owner, feature);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return FeatureHelp.of(owner, feature);
 	}
 
 	@Override

@@ -7,17 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterwright.core.editing.edits.ReferenceCandidates;
 import org.clusterwright.dsl.ide.RefusedEdit;
-import org.clusterwright.dsl.ide.Regions;
-import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.dsl.validation.Wording;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.EffectiveCluster;
 import org.eclipse.emf.common.util.EList;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.EReference;
 
 /** References of an element to several others, typed by name with commas between: the hosts of a DRBD resource. */
-public record ReferencesProperty(EReference feature, Optional<Derivation> derivation) implements Property {
+public record ReferencesProperty(EReference feature, Optional<Derivation> derivation) implements FeatureBacked {
 	public ReferencesProperty {
 		Objects.requireNonNull(feature);
 		Objects.requireNonNull(derivation);
@@ -40,11 +36,6 @@ public record ReferencesProperty(EReference feature, Optional<Derivation> deriva
 	public Optional<String> written(EObject owner) {
 		List<EObject> targets = targets(owner);
 		return targets.isEmpty() ? Optional.empty() : Optional.of(targets.stream().map(t -> t.eIsProxy() ? "?" : ReferenceCandidates.name(t)).collect(Collectors.joining(", ")));
-	}
-
-	@Override
-	public Optional<Effective<String>> effective(EffectiveCluster cluster, EObject owner) {
-		return derivation.isPresent() ? derivation.get().of(cluster, owner).map(e -> e.map(Derivation::text)) : written(owner).map(t -> Effective.set(t, owner, feature));
 	}
 
 	private static List<String> names(String text) {
@@ -72,15 +63,5 @@ public record ReferencesProperty(EReference feature, Optional<Derivation> deriva
 	public Optional<String> complaint(EObject owner, String text) {
 		return names(text).stream().filter(n -> ReferenceCandidates.find(owner, feature.getEReferenceType(), n).isEmpty()).findFirst()
 				.map(n -> "There is no " + Wording.kind(feature.getEReferenceType()) + " called '" + n + "'.");
-	}
-
-	@Override
-	public List<Region> regions(EObject owner) {
-		return Regions.of(owner, feature);
-	}
-
-	@Override
-	public String help(EObject owner) {
-		return FeatureHelp.of(owner, feature);
 	}
 }

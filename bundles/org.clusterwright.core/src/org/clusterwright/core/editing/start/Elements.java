@@ -16,11 +16,9 @@ import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.ServiceResource;
-import org.clusterwright.model.design.SizeAmount;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.values.Size;
 
 /** Shorthands for making model elements. */
 final class Elements {
@@ -32,12 +30,6 @@ final class Elements {
 	static <T extends Named> T named(T element, String name) {
 		element.setName(name);
 		return element;
-	}
-
-	static Amount amount(Size size) {
-		SizeAmount amount = MAKE.createSizeAmount();
-		amount.setSize(size);
-		return amount;
 	}
 
 	static LogicalVolume volume(String name, Amount amount) {

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import org.clusterwright.core.editing.edits.StorageEdits;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Block;
@@ -221,7 +222,7 @@ final class GuestQuestions {
 	/** With image files, GFS2 takes the whole LUN. */
 	private Map<Node, Pool> sanPool(boolean images) {
 		VolumeGroup group = group("vg_san", "size", pv -> pv.setDevice(storage.lun()));
-		gfs2(group, images ? MAKE.createRestAmount() : Elements.amount(ask.size(SHARED, "40GiB")));
+		gfs2(group, images ? MAKE.createRestAmount() : StorageEdits.amount(ask.size(SHARED, "40GiB")));
 		return nodes.stream().collect(Collectors.toMap(n -> n, n -> new Pool(group, Elements.from(n, nodes))));
 	}
 
@@ -229,7 +230,7 @@ final class GuestQuestions {
 	private Map<Node, Pool> replicatedPools(boolean gfs2) {
 		Insertions.put(Statements.first(cluster, Drbd.class).orElseThrow(), MAKE.createDualPrimary());
 		if (gfs2) {
-			DrbdResource resource = storage.resource("r0", storage.allocate(Elements.amount(ask.size(SHARED, "40GiB")), SHARED), nodes, SHARED);
+			DrbdResource resource = storage.resource("r0", storage.allocate(StorageEdits.amount(ask.size(SHARED, "40GiB")), SHARED), nodes, SHARED);
 			gfs2(group("vg_shared", SHARED, pv -> pv.setResource(resource)), MAKE.createRestAmount());
 		}
 		List<List<Node>> pairs = nodes.stream().map(this::pair).toList();
@@ -306,7 +307,7 @@ final class GuestQuestions {
 			String id = "guest." + i;
 			ask.row("Guest " + i);
 			Guest guest = ask.put(cluster, named(MAKE.createGuest(), ask.required(id + ".name", "vm" + i)), id + ".name");
-			LogicalVolume volume = Elements.volume(guest.getName(), Elements.amount(ask.size(id + ".disk", "50GiB")));
+			LogicalVolume volume = Elements.volume(guest.getName(), StorageEdits.amount(ask.size(id + ".disk", "50GiB")));
 			ask.set(guest, "memory", ask.size(id + ".memory", "4GiB").text(), id + ".memory");
 			ask.set(guest, "cpus", ask.required(id + ".cpus", "2"), id + ".cpus");
 			system(guest, id + ".os");

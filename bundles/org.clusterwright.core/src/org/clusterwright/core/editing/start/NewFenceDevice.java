@@ -76,11 +76,6 @@ public final class NewFenceDevice {
 	private final FenceDevice device;
 	private final List<Node> nodes;
 
-	/** Adds the bare device to the design. One that switches outlets is for the first of {@link #freePdus}. */
-	public NewFenceDevice(Cluster design, String agent) {
-		this(design, agent, freePdus(design).stream().filter(pdu -> pdu.getAddress() != null).findFirst());
-	}
-
 	/** @param pdu the one that an agent for outlets switches; empty for a new one */
 	public NewFenceDevice(Cluster design, String agent, Optional<Pdu> pdu) {
 		this.design = design;

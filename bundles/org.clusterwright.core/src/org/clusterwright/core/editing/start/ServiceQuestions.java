@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.editing.edits.NewServerData;
 import org.clusterwright.core.editing.edits.ServiceEdits;
+import org.clusterwright.core.editing.edits.StorageEdits;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.ValueType;
@@ -212,7 +213,7 @@ final class ServiceQuestions {
 		if (storage.hasOwnVolumes()) {
 			return ask.required(id("volume"), "/dev/vg0/" + service).replaceFirst("^(?!/)", "/dev/");
 		}
-		return "/dev/" + (last ? storage.allocate(MAKE.createRestAmount(), "size") : storage.allocate(Elements.amount(ask.size("data-size", "200GiB")), "data-size"));
+		return "/dev/" + (last ? storage.allocate(MAKE.createRestAmount(), "size") : storage.allocate(StorageEdits.amount(ask.size("data-size", "200GiB")), "data-size"));
 	}
 
 	private ServiceResource fileSystem(Service service, String device) {

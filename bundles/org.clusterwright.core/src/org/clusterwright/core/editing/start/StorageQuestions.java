@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.editing.edits.StorageEdits;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.design.Amount;
 import org.clusterwright.model.design.Cluster;
@@ -146,18 +147,18 @@ final class StorageQuestions {
 			return;
 		}
 		if (use.equals("uefi")) {
-			Partition efi = partition(Elements.amount(ask.size("efi", "600MiB")), "efi");
+			Partition efi = partition(StorageEdits.amount(ask.size("efi", "600MiB")), "efi");
 			efi.setMountPoint("/boot/efi");
 			efi.setTypeCode("ef");
 			efi.setFileSystem("vfat");
 		} else if (!isMsdos()) {
-			partition(Elements.amount(Size.ofBytes(Size.MIB)), "label").setTypeCode("21686148-6449-6e6f-744e-656564454649");
+			partition(StorageEdits.amount(Size.ofBytes(Size.MIB)), "label").setTypeCode("21686148-6449-6e6f-744e-656564454649");
 		}
-		Partition boot = partition(Elements.amount(ask.size("boot", "1GiB")), "boot");
+		Partition boot = partition(StorageEdits.amount(ask.size("boot", "1GiB")), "boot");
 		boot.setMountPoint("/boot");
 		boot.setBoot(isMsdos());
-		partition(Elements.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
-		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(Elements.amount(swap), "swap").setSwap(true));
+		partition(StorageEdits.amount(ask.size("root", "40GiB")), "root").setMountPoint("/");
+		ask.optional("swap", "4GiB", TypedSize::binary).ifPresent(swap -> partition(StorageEdits.amount(swap), "swap").setSwap(true));
 	}
 
 	/** Only asked where machines that were read have disks of different sizes. */
@@ -293,7 +294,7 @@ final class StorageQuestions {
 	List<String> divide(int parts) {
 		long tables = 2L * (parts + EXTENDED) * Size.MIB;
 		Size each = Size.ofBytes(Math.max(1, (disk.getSize().bytes() - used - tables) / parts / Size.GIB) * Size.GIB);
-		return IntStream.range(0, parts).mapToObj(i -> allocate(Elements.amount(each), "size")).toList();
+		return IntStream.range(0, parts).mapToObj(i -> allocate(StorageEdits.amount(each), "size")).toList();
 	}
 
 	/** The nodes that can reach the data of something that normally runs on {@code home}, which comes first. Asks only if there is a choice. */

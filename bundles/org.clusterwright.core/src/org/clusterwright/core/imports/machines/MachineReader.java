@@ -12,6 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.core.imports.machines.MachineNetwork.Port;
+import org.clusterwright.model.text.DataLines;
 import org.clusterwright.remote.SharedAnswers;
 import org.clusterwright.remote.SshConnection;
 import org.clusterwright.remote.SshHost;
@@ -85,7 +86,8 @@ public final class MachineReader {
 	private static Machine read(SshConnection connection, String name) throws IOException {
 		connection.connect();
 		String answer;
-		try (InputStream in = connection.readAsRoot(script(), List.of(), SILENCE)) {
+		try (InputStream in = connection.readAsRoot(DataLines.text(MachineReader.class, "machine.sh"), List.of(),
+				SILENCE)) {
 			answer = new String(in.readNBytes(MAX_ANSWER_BYTES), StandardCharsets.UTF_8);
 		} catch (IOException e) {
 			throw new IOException(name + ": " + IoMessages.of(e), e);
@@ -96,12 +98,6 @@ public final class MachineReader {
 			throw new IOException(name + " did not describe itself; check that the account may run commands there");
 		}
 		return new Machine(name, answer.substring(begin, end));
-	}
-
-	private static String script() throws IOException {
-		try (InputStream in = MachineReader.class.getResourceAsStream("machine.sh")) {
-			return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-		}
 	}
 
 	/** @throws IOException if no answers of the user could make these machines the nodes of a new cluster */

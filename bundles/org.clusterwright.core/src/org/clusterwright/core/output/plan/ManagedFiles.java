@@ -43,18 +43,14 @@ public final class ManagedFiles {
 
 	public static ManagedPart partOf(NativeFile file) {
 		// sbd runs as a part of corosync's unit. As raw text, its file is one like any other.
-		return file instanceof NativeFile.Patch && pathOnNode(file).endsWith("/sbd") ? ManagedPart.COROSYNC
-				: partOf(pathOnNode(file));
-	}
-
-	private static String pathOnNode(NativeFile file) {
-		return (file instanceof NativeFile.Patch patch ? patch.target() : file.path()).text();
+		return file instanceof NativeFile.Patch && file.pathOnNode().endsWith("/sbd") ? ManagedPart.COROSYNC
+				: partOf(file.pathOnNode());
 	}
 
 	/** The paths of the files and steps that the design does not manage. */
 	public static Map<ManagedPart, List<String>> describedIn(List<NodeTree> trees, EffectiveCluster cluster) {
 		return cluster.unmanaged().isEmpty() ? Map.of() : trees.stream().flatMap(tree -> tree.files().stream())
-				.filter(file -> !cluster.manages(partOf(file))).map(ManagedFiles::pathOnNode).distinct().sorted()
+				.filter(file -> !cluster.manages(partOf(file))).map(NativeFile::pathOnNode).distinct().sorted()
 				.collect(Collectors.groupingBy(ManagedFiles::partOf, TreeMap::new, Collectors.toList()));
 	}
 

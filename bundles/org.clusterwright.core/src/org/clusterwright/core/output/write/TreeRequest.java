@@ -27,9 +27,4 @@ public record TreeRequest(Path directory, String cluster, List<TreeFile> files, 
 		Objects.requireNonNull(edited);
 		files = List.copyOf(files);
 	}
-
-	/** All files of a cluster. */
-	public static TreeRequest all(Path directory, String cluster, List<TreeFile> files) {
-		return new TreeRequest(directory, cluster, files, path -> true, Edited.KEEP);
-	}
 }

@@ -5,9 +5,7 @@ import static org.clusterwright.core.runbook.monitoring.Quoting.template;
 import static org.clusterwright.core.runbook.monitoring.Quoting.yaml;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +18,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.DataLines;
 
 /** The files that Prometheus needs to watch one Pacemaker cluster. The design must have nodes, and no errors. */
 public final class Monitoring {
@@ -117,8 +116,6 @@ public final class Monitoring {
 
 	/** The script that lets the exporter read the links of corosync 3. It is the same for every cluster. */
 	public static String linkScript() throws IOException {
-		try (InputStream script = Monitoring.class.getResourceAsStream("corosync-links.sh")) {
-			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-		}
+		return DataLines.text(Monitoring.class, "corosync-links.sh");
 	}
 }

@@ -13,31 +13,10 @@ import org.clusterwright.model.stack.pacemaker.Trait;
 import org.clusterwright.model.values.IpVersion;
 
 /** Debian and its relatives: apt, nftables, and packages that start their services when they are installed. */
-final class Debian implements SystemdLinux {
-	private final Distribution release;
-
-	Debian(Distribution release) {
-		this.release = release;
-	}
-
+record Debian(Distribution release) implements SystemdLinux {
 	@Override
 	public String title() {
 		return release.title();
-	}
-
-	@Override
-	public String nicNames() {
-		return NetworkText.of(release).nicNames();
-	}
-
-	@Override
-	public String enableMultipath() {
-		return WorkloadSteps.enableMultipath(release);
-	}
-
-	@Override
-	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
-		NetworkText.of(release).restart(site, out);
 	}
 
 	@Override

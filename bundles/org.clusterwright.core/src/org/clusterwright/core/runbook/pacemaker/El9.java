@@ -7,37 +7,15 @@ import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.setup.SoftwareSteps;
-import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.values.IpVersion;
 
 /** RHEL 9 and later, and their rebuilds: dnf, firewalld, SELinux. */
-final class El9 implements SystemdLinux {
-	private final Distribution release;
-
-	El9(Distribution release) {
-		this.release = release;
-	}
-
+record El9(Distribution release) implements SystemdLinux {
 	@Override
 	public String title() {
 		return release.title() + " (RHEL, AlmaLinux or Rocky Linux " + release.release() + ")";
-	}
-
-	@Override
-	public String nicNames() {
-		return NetworkText.of(release).nicNames();
-	}
-
-	@Override
-	public String enableMultipath() {
-		return WorkloadSteps.enableMultipath(release);
-	}
-
-	@Override
-	public void restartNetwork(RunbookCluster site, DocumentBuilder out) {
-		NetworkText.of(release).restart(site, out);
 	}
 
 	@Override

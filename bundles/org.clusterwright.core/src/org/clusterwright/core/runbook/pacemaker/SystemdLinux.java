@@ -7,6 +7,8 @@ import org.clusterwright.core.runbook.NodeSections;
 import org.clusterwright.core.runbook.OperatingSystem;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.setup.WorkloadSteps;
+import org.clusterwright.model.stack.pacemaker.Distribution;
 
 /** A distribution that runs Pacemaker. */
 interface SystemdLinux extends OperatingSystem {
@@ -23,6 +25,23 @@ interface SystemdLinux extends OperatingSystem {
 
 	/** The command-line tools that its administrators configure Pacemaker with. */
 	List<CibSyntax> shells();
+
+	Distribution release();
+
+	@Override
+	default String nicNames() {
+		return NetworkText.of(release()).nicNames();
+	}
+
+	@Override
+	default String enableMultipath() {
+		return WorkloadSteps.enableMultipath(release());
+	}
+
+	@Override
+	default void restartNetwork(RunbookCluster site, DocumentBuilder out) {
+		NetworkText.of(release()).restart(site, out);
+	}
 
 	@Override
 	default String service(String name, String action) {

@@ -1,8 +1,7 @@
 package org.clusterwright.dsl.ide.fixes;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
+import org.eclipse.xtext.EcoreUtil2;
 import org.clusterwright.model.design.Cluster;
 import org.eclipse.emf.ecore.EObject;
 
@@ -13,13 +12,7 @@ final class EObjects {
 
 	/** Everything of a type, in the text's order. */
 	static <T extends EObject> Stream<T> all(Cluster cluster, Class<T> type) {
-		List<T> found = new ArrayList<>();
-		cluster.eAllContents().forEachRemaining(e -> {
-			if (type.isInstance(e)) {
-				found.add(type.cast(e));
-			}
-		});
-		return found.stream();
+		return EcoreUtil2.getAllContentsOfType(cluster, type).stream();
 	}
 
 	/** The container of a type that an element is in; null where there is none. */

@@ -48,7 +48,6 @@ final class ValueRepair {
 			case ValueType.Ip other -> List.of();
 			case ValueType.Subnet other -> List.of();
 			case ValueType.Form other -> List.of();
-			case ValueType.Hardware other -> List.of(text.replace('-', ':'));
 			case ValueType.Ports other -> List.of();
 		};
 	}

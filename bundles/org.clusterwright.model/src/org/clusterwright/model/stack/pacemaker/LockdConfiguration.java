@@ -107,11 +107,6 @@ final class LockdConfiguration implements LvmConfiguration {
 	}
 
 	@Override
-	public boolean knowsLocalGroups() {
-		return filterIsClosed() || volumeList().isPresent();
-	}
-
-	@Override
 	public boolean clustered() {
 		return Locking.locksVolumes(cluster);
 	}

@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.SettingSpec;
@@ -22,6 +21,7 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.ServiceAddresses;
+import org.clusterwright.model.text.DataLines;
 
 /** The resource types and the daemons that they run, from the data files beside this class. */
 public final class OcfAgents implements ResourceAgents {

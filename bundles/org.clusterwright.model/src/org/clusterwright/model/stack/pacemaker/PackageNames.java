@@ -3,7 +3,8 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.clusterwright.model.catalog.DataLines;
+
+import org.clusterwright.model.text.DataLines;
 
 /** The packages that one release names otherwise than its family, or lacks, from package-names.txt. */
 public final class PackageNames {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.model.catalog.DataLines;
+import org.clusterwright.model.text.DataLines;
 
 /** The fence and resource agents that each distribution packages, from packaged-agents.txt. */
 public final class PackagedAgents {

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.MountOptions;
 import org.clusterwright.model.catalog.RetiredWords;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.stack.linux.VolumeSettings;
+import org.clusterwright.model.text.DataLines;
 
 /** The catalogue of a distribution, gathered from its themes. */
 final class Parameters {

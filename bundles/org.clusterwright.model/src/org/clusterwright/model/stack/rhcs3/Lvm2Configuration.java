@@ -64,11 +64,6 @@ final class Lvm2Configuration implements LvmConfiguration {
 		return parameters.stream().filter(p -> p.path().equals(VOLUME_LIST)).findFirst().map(Parameter::values);
 	}
 
-	@Override
-	public boolean knowsLocalGroups() {
-		return filterIsClosed() || volumeList().isPresent();
-	}
-
 	/** lvm.sh wants the node's own name in it as a tag, and not the group that it moves. */
 	private Effective<List<String>> volumeList(EffectiveNode node) {
 		List<String> list = new ArrayList<>();

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.FenceAgents;
 import org.clusterwright.model.catalog.FenceWords;
 import org.clusterwright.model.catalog.MountOptions;
@@ -16,6 +15,7 @@ import org.clusterwright.model.stack.linux.GuestSettings;
 import org.clusterwright.model.stack.linux.NetworkSettings;
 import org.clusterwright.model.stack.linux.StorageSettings;
 import org.clusterwright.model.stack.linux.VolumeSettings;
+import org.clusterwright.model.text.DataLines;
 
 /** The catalogue of EL6, gathered from its themes when it is first asked for. */
 final class Parameters {

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.clusterwright.model.catalog.DataLines;
 import org.clusterwright.model.catalog.ResourceAgents;
 import org.clusterwright.model.catalog.ServiceProgram;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.text.DataLines;
 
 /** rgmanager's resource agents, from {@code resource-agents.txt}, and the daemons that they need, from {@code service-programs.txt}, both beside this class. */
 final class RgmanagerAgents implements ResourceAgents {

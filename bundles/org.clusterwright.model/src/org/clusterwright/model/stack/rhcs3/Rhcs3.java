@@ -37,7 +37,7 @@ public final class Rhcs3 implements Stack {
 	public static final String FENCE_PEER = DrbdSettings.FENCE_PEER;
 	/** cman(5): the name must fit into 15 characters; Red Hat supports 16 nodes. */
 	private static final Limits LIMITS = new Limits(15, 16);
-	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"));
+	private static final NetworkDialect NETWORK = new NetworkDialect("the network scripts", NetworkDialect.Naming.UDEV_RULES, false, Pattern.compile("(?s).*"), "", false);
 	private static final StorageTools STORAGE_TOOLS = new StorageTools("service cman status >/dev/null || die \"start cman on all nodes first: service cman start\"",
 			"service drbd start", "clusvcadm -d SERVICE", "service rgmanager stop; service cman stop", "sfdisk --change-id", "/etc/mdadm.conf", RaidDialect.MDADM_3,
 			MapInfix.P, "/shared", 16, LibvirtDialect.V0_9, false, false);

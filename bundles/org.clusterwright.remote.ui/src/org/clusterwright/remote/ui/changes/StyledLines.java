@@ -6,12 +6,12 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.preview.PaneColours;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
 import org.eclipse.swt.custom.StyledText;
-import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
@@ -155,15 +155,11 @@ public final class StyledLines {
 		};
 		range.fontStyle = style == Style.PLAIN || range.font != null ? SWT.NORMAL : SWT.BOLD;
 		range.foreground = switch (style) {
-			case GOOD -> color(palette.good());
-			case WARNING -> color(palette.caution());
-			case ERROR -> color(palette.alarm());
+			case GOOD -> Controls.color(palette.good());
+			case WARNING -> Controls.color(palette.caution());
+			case ERROR -> Controls.color(palette.alarm());
 			default -> null;
 		};
 		return range;
-	}
-
-	private static Color color(int rgb) {
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 }

@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.clusterwright.model.text.VisibleText;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.WrappedCells;
 import org.eclipse.jface.layout.PixelConverter;
 import org.eclipse.jface.layout.TableColumnLayout;
@@ -44,11 +45,8 @@ public final class Widgets {
 	}
 
 	public static Button button(Composite parent, String id, String label, Runnable action) {
-		Button button = new Button(parent, SWT.PUSH);
-		button.setText(label);
-		button.setData("org.clusterwright.id", id);
+		Button button = Controls.button(parent, id, label, action);
 		button.setLayoutData(new RowData());
-		button.addListener(SWT.Selection, _ -> action.run());
 		return button;
 	}
 

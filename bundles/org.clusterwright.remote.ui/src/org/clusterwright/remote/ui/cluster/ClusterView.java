@@ -9,6 +9,7 @@ import org.clusterwright.remote.ui.practice.Practice;
 import org.clusterwright.remote.ui.practice.PracticeBar;
 import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.selection.SelectedNodes;
 import org.eclipse.core.commands.common.CommandException;
 import org.eclipse.core.runtime.ILog;
@@ -144,8 +145,7 @@ public final class ClusterView extends ViewPart {
 		}
 		// The bar takes the place of the name: the view has little height to spare.
 		Optional<Practice> practice = next.flatMap(LiveClusters::practice);
-		name.setVisible(practice.isEmpty());
-		((GridData) name.getLayoutData()).exclude = practice.isPresent();
+		Controls.show(name, practice.isEmpty());
 		bar.show(practice);
 		refresh();
 	}

@@ -9,6 +9,7 @@ import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.Obstacle;
 import org.clusterwright.status.live.LiveNode;
 import org.clusterwright.status.live.Place;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.dialogs.MessageDialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -17,7 +18,6 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Text;
 
 /** Says of the selected node what no table has room for, and offers the step that helps. */
@@ -44,8 +44,8 @@ final class NodeDetail extends Composite {
 		GridDataFactory.fillDefaults().grab(true, false).hint(NARROW, SWT.DEFAULT).applyTo(text);
 		text.getVerticalBar().setVisible(false);
 		step.addListener(SWT.Selection, e -> help());
-		shown(text, false);
-		shown(step, false);
+		Controls.show(text, false);
+		Controls.show(step, false);
 	}
 
 	void show(Optional<LiveNode> next) {
@@ -63,9 +63,9 @@ final class NodeDetail extends Composite {
 			shown = said + offered;
 			text.setText(said);
 			step.setText(offered);
-			shown(text, !said.isEmpty());
-			shown(step, !offered.isEmpty());
-			shown(this, !said.isEmpty() || !offered.isEmpty());
+			Controls.show(text, !said.isEmpty());
+			Controls.show(step, !offered.isEmpty());
+			Controls.show(this, !said.isEmpty() || !offered.isEmpty());
 			step.requestLayout();
 			fit(room);
 		}
@@ -83,11 +83,6 @@ final class NodeDetail extends Composite {
 		text.getVerticalBar().setVisible(wanted > most);
 		((GridData) text.getLayoutData()).heightHint = Math.min(wanted, most);
 		text.requestLayout();
-	}
-
-	private static void shown(Control control, boolean visible) {
-		control.setVisible(visible);
-		((GridData) control.getLayoutData()).exclude = !visible;
 	}
 
 	private static Optional<ChangedKey> changedKey(LiveNode node) {

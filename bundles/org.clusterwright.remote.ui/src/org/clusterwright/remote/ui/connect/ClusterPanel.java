@@ -61,7 +61,7 @@ final class ClusterPanel {
 		GridDataFactory.fillDefaults().grab(true, false).indent(GAP, 0).hint(1, SWT.DEFAULT).applyTo(note);
 
 		CTabFolder right = new CTabFolder(sides, SWT.BORDER);
-		judgements = new JudgementText(page(right, Messages.running));
+		judgements = new JudgementText(page(right, Messages.running), () -> { });
 		configuration = new StyledText(page(right, Messages.configuration),
 				SWT.MULTI | SWT.WRAP | SWT.READ_ONLY | SWT.V_SCROLL);
 		configuration.setMargins(GAP, GAP, GAP, GAP);
@@ -108,7 +108,7 @@ final class ClusterPanel {
 
 	void show(ClusterStatus status) {
 		headline.show(status.outage().or(status::doubt).map(line -> line + "\n").orElse(""), status.failover());
-		judgements.show(status);
+		judgements.show(status, _ -> false, Optional.empty());
 		nodes.show(StatusTable.withCommas(status));
 	}
 

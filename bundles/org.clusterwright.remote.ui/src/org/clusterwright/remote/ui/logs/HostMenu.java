@@ -4,6 +4,7 @@ import java.util.List;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.logs.LogFilter;
 import org.clusterwright.status.logs.LogIndex;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.dialogs.InputDialog;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
@@ -42,9 +43,7 @@ final class HostMenu {
 	}
 
 	private void item(String text, Runnable work) {
-		MenuItem item = new MenuItem(menu, SWT.PUSH);
-		item.setText(text.replace("&", "&&"));
-		item.addListener(SWT.Selection, e -> work.run());
+		Controls.item(menu, text.replace("&", "&&"), work);
 	}
 
 	private void setClock(String host) {

@@ -5,6 +5,7 @@ import java.util.function.IntConsumer;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.logs.LogFilter;
 import org.clusterwright.status.logs.LogLines;
+import org.clusterwright.ui.Controls;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.graphics.Point;
@@ -110,8 +111,6 @@ final class ListMenu {
 	}
 
 	private void item(String text, Runnable work) {
-		MenuItem item = new MenuItem(menu, SWT.PUSH);
-		item.setText(text.replace("&", "&&"));
-		item.addListener(SWT.Selection, e -> work.run());
+		Controls.item(menu, text.replace("&", "&&"), work);
 	}
 }

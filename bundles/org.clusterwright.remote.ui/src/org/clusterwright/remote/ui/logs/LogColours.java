@@ -1,5 +1,7 @@
 package org.clusterwright.remote.ui.logs;
 
+import org.clusterwright.ui.Controls;
+
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Control;
@@ -27,30 +29,26 @@ enum LogColours {
 	private final Color[] words;
 
 	LogColours(int ground, int text, int faint, int error, int errorGround, int warning, int warningGround, int accent, int good, int selection, int quietSelection, int rule, int[] hosts, int[] words) {
-		this.ground = colour(ground);
-		this.text = colour(text);
-		this.faint = colour(faint);
-		this.error = colour(error);
-		this.errorGround = colour(errorGround);
-		this.warning = colour(warning);
-		this.warningGround = colour(warningGround);
-		this.accent = colour(accent);
-		this.good = colour(good);
-		this.selection = colour(selection);
-		this.quietSelection = colour(quietSelection);
-		this.rule = colour(rule);
+		this.ground = Controls.color(ground);
+		this.text = Controls.color(text);
+		this.faint = Controls.color(faint);
+		this.error = Controls.color(error);
+		this.errorGround = Controls.color(errorGround);
+		this.warning = Controls.color(warning);
+		this.warningGround = Controls.color(warningGround);
+		this.accent = Controls.color(accent);
+		this.good = Controls.color(good);
+		this.selection = Controls.color(selection);
+		this.quietSelection = Controls.color(quietSelection);
+		this.rule = Controls.color(rule);
 		this.hosts = colours(hosts);
 		this.words = colours(words);
-	}
-
-	private static Color colour(int rgb) {
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 
 	private static Color[] colours(int[] rgb) {
 		Color[] made = new Color[rgb.length];
 		for (int i = 0; i < rgb.length; i++) {
-			made[i] = colour(rgb[i]);
+			made[i] = Controls.color(rgb[i]);
 		}
 		return made;
 	}

@@ -19,6 +19,7 @@ import org.clusterwright.status.logs.LogFilter;
 import org.clusterwright.status.logs.LogLines;
 import org.clusterwright.status.logs.LogMoment;
 import org.clusterwright.status.logs.LogStory;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.layout.PixelConverter;
@@ -29,7 +30,6 @@ import org.eclipse.swt.custom.CTabFolder;
 import org.eclipse.swt.custom.SashForm;
 import org.eclipse.swt.custom.StackLayout;
 import org.eclipse.swt.custom.StyledText;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
@@ -314,8 +314,7 @@ final class LogsPanel extends Composite {
 	}
 
 	private void showFilter(boolean visible) {
-		filter.setVisible(visible);
-		((GridData) filter.getLayoutData()).exclude = !visible;
+		Controls.show(filter, visible);
 		filter.requestLayout();
 	}
 
@@ -450,8 +449,7 @@ final class LogsPanel extends Composite {
 		String before = strip.getText();
 		chosen.ifPresent(c -> meaning.show(Paragraphs.ofEvent(c.event(), element)));
 		if (strip.getVisible() != chosen.isPresent() || !before.equals(strip.getText())) {
-			strip.setVisible(chosen.isPresent());
-			((GridData) strip.getLayoutData()).exclude = chosen.isEmpty();
+			Controls.show(strip, chosen.isPresent());
 			strip.getParent().layout();
 		}
 	}

@@ -1,11 +1,12 @@
 package org.clusterwright.remote.ui.logs;
 
+import org.clusterwright.ui.Controls;
+
 import org.eclipse.jface.dialogs.Dialog;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
@@ -42,7 +43,7 @@ final class MessageLine {
 	/** Plain text, whatever it quotes. */
 	void show(String message) {
 		icon.setImage(JFaceResources.getImage(Dialog.DLG_IMG_MESSAGE_WARNING));
-		text.setText(plain(message));
+		text.setText(Controls.literal(message));
 		setVisible(true);
 	}
 
@@ -56,7 +57,7 @@ final class MessageLine {
 	void offer(String message, String link, Runnable offered) {
 		work = offered;
 		icon.setImage(JFaceResources.getImage(Dialog.DLG_IMG_MESSAGE_INFO));
-		text.setText(plain(message) + "  <a>" + plain(link) + "</a>");
+		text.setText(Controls.literal(message) + "  <a>" + Controls.literal(link) + "</a>");
 		setVisible(true);
 	}
 
@@ -64,13 +65,8 @@ final class MessageLine {
 		setVisible(false);
 	}
 
-	private static String plain(String message) {
-		return message.replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a");
-	}
-
 	private void setVisible(boolean visible) {
-		bar.setVisible(visible);
-		((GridData) bar.getLayoutData()).exclude = !visible;
+		Controls.show(bar, visible);
 		bar.requestLayout();
 	}
 }

@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.logs;
 import java.util.Optional;
 
 import org.clusterwright.status.live.LiveCluster;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
@@ -36,7 +37,7 @@ final class PracticeCover {
 	/** @param hidden the practice cluster whose logs they are; empty to show them */
 	void hide(Control logs, Optional<LiveCluster> hidden) {
 		hidden.ifPresent(cluster -> text.setText(NLS.bind(Messages.tail_covered,
-				cluster.name().replace("&", "&&").replace("<", "\u2039"))));
+				Controls.literal(cluster.name()))));
 		stack.topControl = hidden.isPresent() ? cover : logs;
 		area.layout();
 		cover.layout();

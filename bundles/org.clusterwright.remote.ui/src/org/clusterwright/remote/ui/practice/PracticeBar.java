@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.practice.Event;
 import org.clusterwright.practice.PracticeState;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.action.MenuManager;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -16,7 +17,6 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.ProgressBar;
 
@@ -64,8 +64,8 @@ public final class PracticeBar extends Composite {
 		leave();
 		practice = next.orElse(null);
 		next.ifPresent(p -> p.addListener(changes));
-		shown(this, next.isPresent());
-		shown(text, next.isPresent());
+		Controls.show(this, next.isPresent());
+		Controls.show(text, next.isPresent());
 		refresh();
 	}
 
@@ -82,7 +82,7 @@ public final class PracticeBar extends Composite {
 
 	private void refresh() {
 		if (practice != null) {
-			shown(progress, practice.phase() instanceof Practice.Phase.Busy);
+			Controls.show(progress, practice.phase() instanceof Practice.Phase.Busy);
 			switch (practice.phase()) {
 				case Practice.Phase.Off off -> say(NLS.bind(Messages.bar_off, practice.name()), false, Messages.bar_start, true);
 				case Practice.Phase.Busy busy -> {
@@ -158,10 +158,5 @@ public final class PracticeBar extends Composite {
 				menu.getMenu().setVisible(true);
 			}
 		}
-	}
-
-	private static void shown(Control control, boolean visible) {
-		control.setVisible(visible);
-		((GridData) control.getLayoutData()).exclude = !visible;
 	}
 }

@@ -17,6 +17,7 @@ import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.remote.ui.changes.Widgets;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
@@ -234,7 +235,7 @@ public final class ResourceTree {
 		Palette palette = ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
 		int rgb = tone == Tone.GOOD ? palette.good()
 				: tone == Tone.BAD ? palette.alarm() : palette.caution();
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
+		return Controls.color(rgb);
 	}
 
 	Tree control() {

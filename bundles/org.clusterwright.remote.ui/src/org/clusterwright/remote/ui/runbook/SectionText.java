@@ -10,6 +10,7 @@ import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.runbook.RunbookStep;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -96,7 +97,7 @@ final class SectionText {
 			String note = "  # " + NLS.bind(Messages.sent, String.join(", ", command.sentTo()));
 			int end = text.getOffsetAtLine(line) + command.text().length();
 			change(() -> text.replaceTextRange(end, text.getLine(line).length() - command.text().length(), note));
-			text.setStyleRange(new StyleRange(end, note.length(), colour(palette().good()), null));
+			text.setStyleRange(new StyleRange(end, note.length(), Controls.color(palette().good()), null));
 			if (advance) {
 				text.setSelection(text.getOffsetAtLine(line + 1));
 			}
@@ -124,7 +125,7 @@ final class SectionText {
 		if (note.weight() == Block.Weight.WARNING) {
 			StyleRange label = append(Messages.warning + " ");
 			label.fontStyle = SWT.BOLD;
-			label.foreground = colour(palette().alarm());
+			label.foreground = Controls.color(palette().alarm());
 		}
 		paragraph("", note.words());
 	}
@@ -161,7 +162,7 @@ final class SectionText {
 	}
 
 	private void line(String label, RichText words) {
-		append(label).foreground = colour(palette().faint());
+		append(label).foreground = Controls.color(palette().faint());
 		for (RichText.Run run : words.runs()) {
 			StyleRange style = append(run.text());
 			style.font = run.style() == RichText.Style.CODE ? JFaceResources.getTextFont() : null;
@@ -190,14 +191,10 @@ final class SectionText {
 	}
 
 	private Color commandBackground(boolean current) {
-		return colour(palette() == Palette.DARK ? (current ? 0x264F78 : 0x1E2022) : (current ? 0xC5DEF8 : 0xEEF0F2));
+		return Controls.color(palette() == Palette.DARK ? (current ? 0x264F78 : 0x1E2022) : (current ? 0xC5DEF8 : 0xEEF0F2));
 	}
 
 	private Palette palette() {
 		return text.getShell().getBackground().getRGB().getHSB()[2] < 0.5 ? Palette.DARK : Palette.LIGHT;
-	}
-
-	private static Color colour(int rgb) {
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
 	}
 }

@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.status.FailoverOutlook;
+import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyleRange;
@@ -26,10 +27,6 @@ public final class FailoverHeadline {
 		GridDataFactory.fillDefaults().grab(true, false).hint(NARROW, SWT.DEFAULT).applyTo(text);
 	}
 
-	public void show(FailoverOutlook outlook) {
-		show("", outlook);
-	}
-
 	/** @param outage a line that comes first, or nothing */
 	public void show(String outage, FailoverOutlook outlook) {
 		String bold = (outlook.headline() + " " + String.join(" ", outlook.gaps())).strip();
@@ -46,7 +43,7 @@ public final class FailoverHeadline {
 	}
 
 	static Color color(FailoverOutlook.Reply reply, Control on) {
-		Palette palette = JudgementText.palette(on);
+		Palette palette = Miniature.palette(on);
 		return JudgementText.color(switch (reply) {
 			case YES -> palette.good();
 			case NO -> palette.alarm();

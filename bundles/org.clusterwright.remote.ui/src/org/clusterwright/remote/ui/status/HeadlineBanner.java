@@ -7,6 +7,7 @@ import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
 import org.eclipse.jface.resource.LocalResourceManager;
@@ -50,7 +51,7 @@ final class HeadlineBanner {
 		Headline.Line line = headline.of(watch.status(), Instant.now());
 		String words = GridRow.Cell.of(line.text(), line.tone()).text();
 		if (!words.equals(text.getText())) {
-			Palette palette = JudgementText.palette(text);
+			Palette palette = Miniature.palette(text);
 			int color = line.tone() == Tone.BAD ? palette.alarm()
 					: line.tone() == Tone.GOOD ? palette.good() : palette.caution();
 			text.setText(words);

@@ -23,6 +23,8 @@ import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.Concern;
 import org.clusterwright.status.FailoverObstacle;
 import org.clusterwright.status.StatusCause;
+import org.clusterwright.ui.Controls;
+import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
@@ -31,7 +33,6 @@ import org.eclipse.swt.dnd.Clipboard;
 import org.eclipse.swt.dnd.TextTransfer;
 import org.eclipse.swt.dnd.Transfer;
 import org.eclipse.swt.graphics.Color;
-import org.eclipse.swt.graphics.RGB;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
@@ -52,12 +53,8 @@ public final class JudgementText {
 	private Optional<Operator> operator = Optional.empty();
 	private List<Content> shown = List.of();
 
-	public JudgementText(Composite parent) {
-		this(parent, () -> { });
-	}
-
 	/** @param resized is called when it may need another height */
-	JudgementText(Composite parent, Runnable resized) {
+	public JudgementText(Composite parent, Runnable resized) {
 		this.resized = resized;
 		scroller = new ScrolledComposite(parent, SWT.V_SCROLL);
 		// An overlay scroll bar would hide that the list goes on.
@@ -82,13 +79,8 @@ public final class JudgementText {
 		return list.computeSize(Math.max(1, width - scroller.getVerticalBar().getSize().x), SWT.DEFAULT).y;
 	}
 
-	/** Without a design there are no actions, so advice is all text. */
-	public void show(ClusterStatus status) {
-		show(status, node -> false, Optional.empty());
-	}
-
 	/** @param isFenced whether that is why a node is down */
-	void show(ClusterStatus status, Predicate<String> isFenced, Optional<Operator> nextOperator) {
+	public void show(ClusterStatus status, Predicate<String> isFenced, Optional<Operator> nextOperator) {
 		if (!nextOperator.equals(operator)) {
 			show(List.of());
 			operator = nextOperator;
@@ -175,12 +167,7 @@ public final class JudgementText {
 	}
 
 	private Palette palette() {
-		return palette(list);
-	}
-
-	static Palette palette(Control control) {
-		RGB ground = control.getBackground().getRGB();
-		return ground.red + ground.green + ground.blue < 3 * 128 ? Palette.DARK : Palette.LIGHT;
+		return Miniature.palette(list);
 	}
 
 	private static String sign(Severity severity) {
@@ -200,6 +187,6 @@ public final class JudgementText {
 	}
 
 	static Color color(int rgb) {
-		return new Color(rgb >> 16 & 0xFF, rgb >> 8 & 0xFF, rgb & 0xFF);
+		return Controls.color(rgb);
 	}
 }

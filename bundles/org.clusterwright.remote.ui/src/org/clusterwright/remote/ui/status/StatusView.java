@@ -16,6 +16,7 @@ import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.ClusterWatch;
 import org.clusterwright.status.StatusTable;
 import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
 import org.eclipse.core.runtime.ILog;
@@ -177,7 +178,7 @@ public final class StatusView extends ViewPart {
 		if (known) {
 			showIncident(now);
 			line.show(next);
-			headline.show(now.failover());
+			headline.show("", now.failover());
 			judgements.show(now, incidents::isFenced, Operator.in(getSite().getPage()));
 			nodes.show(StatusTable.withCommas(now));
 		} else {
@@ -198,16 +199,12 @@ public final class StatusView extends ViewPart {
 		}
 		String text = watch == null ? Messages.empty_design : watch.cluster().nodes().isEmpty() ? Messages.empty_nodes
 				: practice.map(Practice::phase).orElse(null) instanceof Practice.Phase.Busy busy
-						? NLS.bind(Messages.empty_practice, plain(busy.step()))
-				: NLS.bind(Messages.empty_off, plain(watch.cluster().name())) + " <a>" + Messages.empty_connect + "</a>";
+						? NLS.bind(Messages.empty_practice, Controls.literal(busy.step()))
+				: NLS.bind(Messages.empty_off, Controls.literal(watch.cluster().name())) + " <a>" + Messages.empty_connect + "</a>";
 		if (!text.equals(empty.getText())) {
 			empty.setText(text);
 			empty.getParent().layout();
 		}
-	}
-
-	private static String plain(String text) {
-		return text.replace("&", "&&").replace("<", "\u2039");
 	}
 
 	private void showIncident(ClusterStatus now) {
@@ -216,7 +213,7 @@ public final class StatusView extends ViewPart {
 					.flatMap(ClusterSession::lastReadable).filter(s -> s.plan().isPresent()).flatMap(s -> s.root()), () -> show(watch));
 		}
 		incidents.see(now);
-		String text = plain(incidents.text()) + " <a>"
+		String text = Controls.literal(incidents.text()) + " <a>"
 				+ (incidents.hasIncident() ? Messages.incident_verdict : Messages.incident_logs) + "</a>";
 		if (!text.equals(incident.getText())) {
 			incident.setText(text);

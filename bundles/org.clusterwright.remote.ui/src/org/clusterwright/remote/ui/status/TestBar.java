@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.status;
 import java.util.Optional;
 import org.clusterwright.prove.trial.TestRun.Verdict;
 import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
@@ -78,20 +79,15 @@ final class TestBar extends Composite {
 			return;
 		}
 		boolean over = test.run().isPresent();
-		visible(pass, !over && test.needsJudge());
-		visible(fail, !over && test.needsJudge());
-		visible(finish, !over && !test.needsJudge());
-		visible(discard, !over);
-		visible(report, over);
+		Controls.show(pass, !over && test.needsJudge());
+		Controls.show(fail, !over && test.needsJudge());
+		Controls.show(finish, !over && !test.needsJudge());
+		Controls.show(discard, !over);
+		Controls.show(report, over);
 		text.setText(test.text().replace("&", "&&"));
 		getParent().layout(new Control[] {text});
 		if (!over) {
 			getDisplay().timerExec(SECOND, tick);
 		}
-	}
-
-	private static void visible(Button button, boolean visible) {
-		button.setVisible(visible);
-		((GridData) button.getLayoutData()).exclude = !visible;
 	}
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.clusterwright.remote.ui.cluster.Places;
 import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.status.live.LiveNode;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
@@ -12,7 +13,6 @@ import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
-import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Link;
 
 /** What stands in the view while no terminal is open: all that can be opened with one click. */
@@ -44,7 +44,7 @@ final class EmptyPage extends ScrolledComposite {
 		Composite page = new Composite(this, SWT.NONE);
 		GridLayoutFactory.fillDefaults().numColumns(nodes.isEmpty() ? 1 : 2).margins(12, 8).spacing(24, 0).applyTo(page);
 		if (nodes.isEmpty()) {
-			label(page, Messages.empty_none);
+			Controls.paragraph(page, Messages.empty_none, NARROW);
 		} else {
 			Composite single = column(page, NLS.bind(Messages.empty_nodes, cluster.get().name(), Places.name(cluster.get().place())));
 			nodes.forEach(n -> link(single, n.name(), () -> view.open(List.of(n))));
@@ -59,19 +59,13 @@ final class EmptyPage extends ScrolledComposite {
 		Composite column = new Composite(page, SWT.NONE);
 		GridLayoutFactory.fillDefaults().spacing(0, 5).applyTo(column);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(column);
-		label(column, title);
+		Controls.paragraph(column, title, NARROW);
 		return column;
-	}
-
-	private static void label(Composite page, String text) {
-		Label label = new Label(page, SWT.WRAP);
-		label.setText(text.replace("&", "&&"));
-		GridDataFactory.fillDefaults().grab(true, false).hint(NARROW, SWT.DEFAULT).applyTo(label);
 	}
 
 	private static void link(Composite page, String text, Runnable action) {
 		Link link = new Link(page, SWT.NONE);
-		link.setText("<a>" + text.replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a") + "</a>");
+		link.setText("<a>" + Controls.literal(text) + "</a>");
 		link.setData("org.clusterwright.id", "terminals.open." + text);
 		link.addListener(SWT.Selection, e -> action.run());
 		GridDataFactory.fillDefaults().indent(12, 0).applyTo(link);

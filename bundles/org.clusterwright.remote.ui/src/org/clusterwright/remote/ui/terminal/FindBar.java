@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import org.clusterwright.remote.terminal.Place;
 import org.clusterwright.remote.terminal.Selection;
 import org.clusterwright.remote.ui.terminal.canvas.TerminalCanvas;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Display;
@@ -96,8 +96,7 @@ final class FindBar extends Composite {
 	}
 
 	private void show(boolean now) {
-		setVisible(now);
-		((GridData) getLayoutData()).exclude = !now;
+		Controls.show(this, now);
 		requestLayout();
 	}
 

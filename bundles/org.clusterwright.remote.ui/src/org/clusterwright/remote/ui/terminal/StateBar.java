@@ -3,11 +3,11 @@ package org.clusterwright.remote.ui.terminal;
 import org.clusterwright.remote.LinkState;
 import org.clusterwright.remote.ui.terminal.session.SessionState;
 import org.clusterwright.remote.ui.terminal.session.TerminalSession;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Link;
 
@@ -45,11 +45,10 @@ final class StateBar extends Composite {
 		boolean needed = !says.isEmpty();
 		if (needed) {
 			// What a host says must not be a link.
-			text.setText(says.replace("&", "&&").replace("<", "\u2039").replace(">", "\u203a") + (act.isEmpty() ? "" : "   <a>" + act + "</a>"));
+			text.setText(Controls.literal(says) + (act.isEmpty() ? "" : "   <a>" + act + "</a>"));
 		}
 		if (needed || getVisible()) {
-			setVisible(needed);
-			((GridData) getLayoutData()).exclude = !needed;
+			Controls.show(this, needed);
 			text.requestLayout();
 		}
 	}

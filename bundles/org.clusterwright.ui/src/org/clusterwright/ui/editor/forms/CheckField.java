@@ -32,7 +32,7 @@ final class CheckField implements Field {
 
 	@Override
 	public void refresh(FormState state) {
-		if (frame.turn(target)) {
+		if (frame.turn(target, () -> { })) {
 			waiting = false;
 			frame.complain(Optional.empty());
 		}
@@ -51,11 +51,6 @@ final class CheckField implements Field {
 	@Override
 	public Optional<Regions.Region> place() {
 		return frame.place();
-	}
-
-	@Override
-	public boolean hasTyping() {
-		return false;
 	}
 
 	@Override

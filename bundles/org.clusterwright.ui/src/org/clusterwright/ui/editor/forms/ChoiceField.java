@@ -60,7 +60,7 @@ final class ChoiceField implements Field {
 
 	@Override
 	public void refresh(FormState state) {
-		boolean turned = frame.turn(target);
+		boolean turned = frame.turn(target, () -> { });
 		if (turned) {
 			waiting = false;
 			described = null;
@@ -135,11 +135,6 @@ final class ChoiceField implements Field {
 	@Override
 	public boolean hasTyping() {
 		return !combo.isDisposed() && frame.typed().isPresent();
-	}
-
-	@Override
-	public void commit() {
-		// What is chosen is applied at once; what was refused would be refused again.
 	}
 
 	private void apply() {

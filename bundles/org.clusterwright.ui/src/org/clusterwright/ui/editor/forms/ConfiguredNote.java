@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import org.clusterwright.core.editing.facts.ConfiguredResources;
 import org.clusterwright.core.editing.facts.UndescribedGroups;
 import org.clusterwright.dsl.ide.ElementsInText;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Link;
 
 /** Says below a table which of its kind the design has in a {@code configure} block instead. */
@@ -49,8 +49,7 @@ public final class ConfiguredNote {
 				.collect(Collectors.joining("\n"));
 		if (!text.equals(link.getText())) {
 			link.setText(text);
-			link.setVisible(!text.isEmpty());
-			((GridData) link.getLayoutData()).exclude = text.isEmpty();
+			Controls.show(link, !text.isEmpty());
 			tree.hideEmptyHint(!text.isEmpty());
 			tree.page().rowsChanged();
 		}

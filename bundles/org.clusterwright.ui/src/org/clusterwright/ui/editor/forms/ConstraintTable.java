@@ -226,24 +226,4 @@ public final class ConstraintTable implements Field {
 	public Control control() {
 		return table;
 	}
-
-	@Override
-	public boolean hasTyping() {
-		return false;
-	}
-
-	@Override
-	public void commit() {
-		// Values are typed in the dialog.
-	}
-
-	@Override
-	public void revert() {
-		// Values are typed in the dialog.
-	}
-
-	@Override
-	public void reset() {
-		// A constraint has no default.
-	}
 }

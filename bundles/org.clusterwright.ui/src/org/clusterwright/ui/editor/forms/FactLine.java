@@ -68,24 +68,4 @@ final class FactLine implements Field {
 			text.setToolTipText(why);
 		}
 	}
-
-	@Override
-	public boolean hasTyping() {
-		return false;
-	}
-
-	@Override
-	public void commit() {
-		// Nothing is typed here.
-	}
-
-	@Override
-	public void revert() {
-		// Nothing is typed here.
-	}
-
-	@Override
-	public void reset() {
-		// Nothing is written here.
-	}
 }

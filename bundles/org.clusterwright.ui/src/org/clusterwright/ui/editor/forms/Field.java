@@ -15,16 +15,21 @@ public interface Field {
 	void refresh(FormState state);
 
 	/** Whether the user has typed something that is not in the text yet. */
-	boolean hasTyping();
+	default boolean hasTyping() {
+		return false;
+	}
 
 	/** Brings what was typed into the text; where that is refused the field says why and keeps it. */
-	void commit();
+	default void commit() {
+	}
 
 	/** Forgets what was typed. */
-	void revert();
+	default void revert() {
+	}
 
 	/** Removes what is written, so that the default or derived value holds. */
-	void reset();
+	default void reset() {
+	}
 
 	/** Where the design says what the field shows, in the text of the page's state: its words, else its element. */
 	default Optional<Regions.Region> place() {

@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Place;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.jface.fieldassist.ControlDecoration;
@@ -160,22 +161,15 @@ final class FieldFrame {
 
 	private Menu menu(Field field) {
 		Menu menu = new Menu(label);
-		MenuItem resetItem = item(menu, FormMessages.forms_reset, field::reset);
-		MenuItem fix = item(menu, OutlineMessages.quickFix, this::offerFixes);
-		MenuItem show = item(menu, FormMessages.forms_showInSource, this::showInSource);
+		MenuItem resetItem = Controls.item(menu, FormMessages.forms_reset, field::reset);
+		MenuItem fix = Controls.item(menu, OutlineMessages.quickFix, this::offerFixes);
+		MenuItem show = Controls.item(menu, FormMessages.forms_showInSource, this::showInSource);
 		menu.addListener(SWT.Show, e -> {
 			resetItem.setEnabled(reset.getImage() != null && section.page().isWritable());
 			fix.setEnabled(!findings.isEmpty());
 			show.setEnabled(owner().isPresent());
 		});
 		return menu;
-	}
-
-	private static MenuItem item(Menu menu, String text, Runnable run) {
-		MenuItem item = new MenuItem(menu, SWT.PUSH);
-		item.setText(text);
-		item.addListener(SWT.Selection, e -> run.run());
-		return item;
 	}
 
 	private void offerFixes() {
@@ -237,13 +231,11 @@ final class FieldFrame {
 		return path;
 	}
 
-	/** Turns to the element that the section shows now; true where that is another one than before. */
-	boolean turn(Supplier<Optional<ElementPath>> target) {
-		return turn(target, () -> {
-		});
-	}
-
-	/** As {@link #turn(Supplier)}; {@code leave} is run while it is still the old element. */
+	/**
+	 * Turns to the element that the section shows now; true where that is another one than before.
+	 *
+	 * @param leave is run while it is still the old element
+	 */
 	boolean turn(Supplier<Optional<ElementPath>> target, Runnable leave) {
 		ElementPath next = target.get().orElse(null);
 		if (Objects.equals(path, next)) {

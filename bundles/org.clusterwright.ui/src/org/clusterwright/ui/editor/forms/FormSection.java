@@ -108,12 +108,7 @@ public final class FormSection {
 		}
 	}
 
-	/** Keeps the name of a table's selected row in the title. */
-	public FormSection about(ElementTree table) {
-		return about(table, row -> row);
-	}
-
-	/** The same for an element that follows from the row, such as the group that it is in. */
+	/** Keeps in the title the name of what follows from a table's selected row, such as the group that it is in. */
 	public FormSection about(ElementTree table, Function<Optional<EObject>, Optional<? extends EObject>> subject) {
 		table.addRefreshListener(() -> setSubject(subject.apply(table.selectedElement()).map(ElementNames::withNode)));
 		return this;

@@ -17,6 +17,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.DesignServices;
 import org.clusterwright.ui.DropDowns;
 import org.eclipse.jface.dialogs.Dialog;
@@ -112,7 +113,7 @@ final class GuidedDialog extends Dialog {
 		questions = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(questions);
 		GridLayoutFactory.fillDefaults().spacing(0, 8).applyTo(questions);
-		effects = label(area, "");
+		effects = Controls.paragraph(area, "", 1);
 		effects.setData("org.clusterwright.id", "guided.effects");
 		outlook = new Composite(area, SWT.NONE);
 		GridDataFactory.fillDefaults().grab(true, false).applyTo(outlook);
@@ -122,16 +123,9 @@ final class GuidedDialog extends Dialog {
 	}
 
 	private static Label heading(Composite parent, String text) {
-		Label heading = label(parent, text);
+		Label heading = Controls.paragraph(parent, text, 1);
 		heading.setFont(JFaceResources.getFontRegistry().getBold(JFaceResources.DIALOG_FONT));
 		return heading;
-	}
-
-	private static Label label(Composite parent, String text) {
-		Label label = new Label(parent, SWT.WRAP);
-		label.setText(text.replace("&", "&&"));
-		GridDataFactory.fillDefaults().grab(true, false).hint(1, SWT.DEFAULT).applyTo(label);
-		return label;
 	}
 
 	@Override
@@ -223,7 +217,7 @@ final class GuidedDialog extends Dialog {
 			Label bullet = new Label(outlook, SWT.NONE);
 			bullet.setText("\u2022");
 			GridDataFactory.swtDefaults().align(SWT.BEGINNING, SWT.BEGINNING).applyTo(bullet);
-			label(outlook, sentence);
+			Controls.paragraph(outlook, sentence, 1);
 		}
 		grow();
 	}
@@ -261,7 +255,7 @@ final class GuidedDialog extends Dialog {
 			return;
 		}
 		GridLayoutFactory.fillDefaults().spacing(0, 2).applyTo(group);
-		label(group, question.text());
+		Controls.paragraph(group, question.text(), 1);
 		if (question.answers().size() > MOST_BUTTONS) {
 			Combo list = new Combo(group, SWT.READ_ONLY);
 			question.answers().forEach(list::add);

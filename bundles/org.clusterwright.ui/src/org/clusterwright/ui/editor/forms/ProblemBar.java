@@ -2,6 +2,7 @@ package org.clusterwright.ui.editor.forms;
 
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
@@ -46,11 +47,7 @@ final class ProblemBar {
 	void show(Finding error, boolean shown, Runnable go) {
 		follow = go;
 		icon.setImage(Icons.of(Severity.ERROR));
-		text.setText(NLS.bind(shown ? FormMessages.forms_syntaxErrors : FormMessages.forms_neverRead, escaped(error.message()), error.place().line()));
-	}
-
-	private static String escaped(String message) {
-		return message.replace("&", "&&").replace("<", "‹").replace(">", "›");
+		text.setText(NLS.bind(shown ? FormMessages.forms_syntaxErrors : FormMessages.forms_neverRead, Controls.literal(error.message()), error.place().line()));
 	}
 
 	void setFocus() {

@@ -8,11 +8,11 @@ import org.clusterwright.dsl.ide.fixes.QuickFixes;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.Icons;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.layout.GridData;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
@@ -64,8 +64,7 @@ public final class SelectionError {
 			}
 			icon.setImage(shown.map(SelectionError::severity).map(Icons::of).orElse(null));
 			link.setText(text);
-			bar.setVisible(shown.isPresent());
-			((GridData) bar.getLayoutData()).exclude = shown.isEmpty();
+			Controls.show(bar, shown.isPresent());
 			bar.getParent().layout(new Control[] { link });
 		}
 	}

@@ -14,7 +14,7 @@ class HostileTest {
 		host.run(1_000_000);
 		assertTrue(host.answers > 0, "it was asked something");
 		// Whatever was switched on, a reset brings the terminal back.
-		host.terminal.reset();
+		host.terminal.feed(new byte[] { 0x18, 0x1B, 'c' }, 0, 3);
 		host.terminal.feed("fine".getBytes(StandardCharsets.US_ASCII), 0, 4);
 		assertEquals("fine", host.terminal.toString().strip());
 	}

@@ -42,7 +42,7 @@ class TextsTest {
 		screens.say("one   \r\n0123456789abcdefghijklmno\r\ntwo").shown();
 		assertEquals("one\n0123456789abcdefghijklmno\n", text(screens.terminal.line(new Place(0, 2)).with(screens.terminal.line(new Place(1, 1)))));
 		assertEquals("one\n0123456789abcdefghijklmno\ntwo\n\n", text(screens.terminal.all()));
-		Selection block = new Selection(screens.frame.cell(3, 1), screens.frame.cell(1, 3), true);
+		Selection block = new Selection(screens.frame.place(3, 1), screens.frame.place(1, 3), true);
 		assertEquals("123\nlmn\nwo", text(block));
 		assertEquals(List.of(1, 4), List.of(screens.frame.selectedFrom(block, 2), screens.frame.selectedTo(block, 2)));
 		Selection plain = new Selection(screens.frame.place(3, 1), screens.frame.place(2, 2));

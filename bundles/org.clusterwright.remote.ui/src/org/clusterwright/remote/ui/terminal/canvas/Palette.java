@@ -3,6 +3,7 @@ package org.clusterwright.remote.ui.terminal.canvas;
 import java.util.HashMap;
 import java.util.Map;
 import org.clusterwright.remote.terminal.Look;
+import org.clusterwright.ui.Controls;
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.graphics.RGB;
 
@@ -55,7 +56,7 @@ final class Palette {
 			if (colours.size() >= MOST_COLOURS) {
 				colours.clear();
 			}
-			known = new Color(rgb >> 16, rgb >> 8 & 0xFF, rgb & 0xFF);
+			known = Controls.color(rgb);
 			colours.put(rgb, known);
 		}
 		return known;

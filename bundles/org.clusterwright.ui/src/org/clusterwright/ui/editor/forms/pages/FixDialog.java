@@ -4,6 +4,7 @@ import org.clusterwright.core.diagram.whatif.FailureSummary.Fix;
 import org.clusterwright.core.diagram.whatif.Improvement;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.ui.AreaDialog;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.preview.DiffText;
 import org.eclipse.jface.dialogs.IDialogConstants;
 import org.eclipse.jface.layout.GridDataFactory;
@@ -12,7 +13,6 @@ import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.custom.StyledText;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Shell;
 
 /** Says what a fix on the Overview page does for the cluster and to the design, before it is made. */
@@ -37,8 +37,8 @@ final class FixDialog extends AreaDialog {
 		setMessage(fix.effect());
 		StringBuilder helps = new StringBuilder(OverviewMessages.overview_fixHelps);
 		improvement.weaknesses().forEach(weakness -> helps.append("\n\u2022 ").append(weakness.brief()));
-		label(area, helps.toString());
-		label(area, NLS.bind(OverviewMessages.overview_fixSurvives, fix.survived()));
+		Controls.paragraph(area, helps.toString(), WIDTH);
+		Controls.paragraph(area, NLS.bind(OverviewMessages.overview_fixSurvives, fix.survived()), WIDTH);
 		StyledText lines = new StyledText(area, SWT.BORDER | SWT.READ_ONLY | SWT.MULTI | SWT.V_SCROLL);
 		lines.setFont(JFaceResources.getTextFont());
 		lines.setMargins(4, 2, 4, 2);
@@ -47,12 +47,6 @@ final class FixDialog extends AreaDialog {
 		DiffText.show(lines, design, Replacement.apply(design, fix.edit().replacements()));
 		int height = Math.min(lines.getLineHeight() * MOST_LINES, lines.computeSize(WIDTH, SWT.DEFAULT).y);
 		GridDataFactory.fillDefaults().grab(true, true).hint(WIDTH, height).applyTo(lines);
-	}
-
-	private static void label(Composite area, String text) {
-		Label label = new Label(area, SWT.WRAP);
-		label.setText(text.replace("&", "&&"));
-		GridDataFactory.fillDefaults().grab(true, false).hint(WIDTH, SWT.DEFAULT).applyTo(label);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.core.diagram.whatif.FailureSummary.Weakness;
 import org.clusterwright.core.diagram.whatif.Forecast;
 import org.clusterwright.model.findings.Severity;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
@@ -44,7 +45,7 @@ final class OutcomeBadge {
 	private void paint(GC gc) {
 		Palette palette = Miniature.palette(canvas.getParent());
 		int rgb = isError ? palette.alarm() : palette.caution();
-		Color strong = new Color(rgb >> 16, rgb >> 8 & 0xFF, rgb & 0xFF);
+		Color strong = Controls.color(rgb);
 		Point size = canvas.getSize();
 		gc.setBackground(canvas.getParent().getBackground());
 		gc.fillRectangle(canvas.getClientArea());

@@ -95,7 +95,7 @@ final class ServiceSections {
 	/** How the cluster runs a guest, below the guest's own fields. */
 	void guests() {
 		FormSection vm = outline.form(FormMessages.services_vm,
-				row -> CompoundRows.parts(row).stream().filter(VmService.class::isInstance).findFirst()).about(tree);
+				row -> CompoundRows.parts(row).stream().filter(VmService.class::isInstance).findFirst()).about(tree, row -> row);
 		vm.where(one -> CompoundRows.rowOf(one) == one).choice("vm-guest", FormMessages.services_vmGuest, ReferenceProperty.required(VM_SERVICE__GUEST));
 		vm.choice("vm-domain", FormMessages.services_inDomain, ReferenceProperty.of(VM_SERVICE__DOMAIN));
 		common(vm, "vm");
