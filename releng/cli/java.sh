@@ -18,7 +18,7 @@ cli_tune() {
   # Reading logs keeps little, but would fill any heap that it is given with what it has dropped.
   [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn20m -XX:SurvivorRatio=3 -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
   # The young generation would grow with the machine's memory, and a large design fills it with what is dropped at once.
-  [ "$1" != generate ] || cli_flags="$cli_flags -Xmn64m"
+  case $1 in generate|export|import) cli_flags="$cli_flags -Xmn64m" ;; esac
   # Planning drops one predicted state of the cluster after another.
   case $1 in plan|apply|rollback|runbook) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
 }

@@ -59,7 +59,7 @@ final class CmanSteps {
 					+ " is in no cluster yet. On this stack, build it by the runbook.");
 			return;
 		}
-		draft.files(file -> !file.isCosmetic() && (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM))
+		draft.files(file -> (file.kind() == FileKind.DRBD || file.kind() == FileKind.LVM) && !file.isCosmetic())
 				.forEach(file -> draft.refuse(RefusalCode.UNSUPPORTED,
 						file.path() + " changes, and storage is in use." + BY_HAND));
 		List<String> options = new ArrayList<>(List.of("--live-drbd"));

@@ -47,7 +47,7 @@ final class ServerSteps {
 	void noteReaders(StepBuilder step, List<FileChange> files) {
 		Map<String, List<FileChange>> byPath = new LinkedHashMap<>();
 		for (FileChange file : files) {
-			if (!file.isCosmetic() && (file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT)
+			if ((file.kind() == FileKind.OTHER || file.kind() == FileKind.UNIT) && !file.isCosmetic()
 					&& draft.members().contains(file.node())) {
 				byPath.computeIfAbsent(file.path(), _ -> new ArrayList<>()).add(file);
 			}

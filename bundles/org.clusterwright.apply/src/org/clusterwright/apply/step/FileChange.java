@@ -1,9 +1,11 @@
 package org.clusterwright.apply.step;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.clusterwright.model.netplan.NetplanDevice;
 import org.clusterwright.model.netplan.NetplanText;
 
@@ -23,6 +25,8 @@ public record FileChange(String node, String path, Optional<String> before, Opti
 
 	/** In a file, the line above those of an earlier design that a change still needs. */
 	public static final String KEPT = "# The lines below stay until the change has ended.";
+	private static final Pattern COMMENT = Pattern.compile("<!--.*-->");
+	private static final Pattern BLANKS = Pattern.compile("\\s+");
 
 	public FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
 			Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage) {
@@ -39,15 +43,23 @@ public record FileChange(String node, String path, Optional<String> before, Opti
 
 	/** Whether only comments, blank lines, spacing or the mode change. */
 	public boolean isCosmetic() {
-		return !hasNewSecret && before.isPresent() && after.isPresent()
-				&& (path.startsWith(NetplanDevice.DIRECTORY + "/") ? NetplanText.isSame(before.get(), after.get())
-						: statements(before.get()).equals(statements(after.get())));
+		if (hasNewSecret || before.isEmpty() || after.isEmpty()) {
+			return false;
+		} else if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
+			return NetplanText.isSame(before.get(), after.get());
+		}
+		return before.equals(after) || statements(before.get()).equals(statements(after.get()));
 	}
 
 	/** The lines that a program reads, with single spaces. */
 	public static List<String> statements(String text) {
-		return text.lines().map(line -> line.strip().replaceAll("\\s+", " "))
-				.filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.matches("<!--.*-->")).toList();
+		List<String> statements = new ArrayList<>();
+		for (String line : text.lines().map(String::strip).toList()) {
+			if (!line.isEmpty() && !line.startsWith("#") && !COMMENT.matcher(line).matches()) {
+				statements.add(BLANKS.matcher(line).replaceAll(" "));
+			}
+		}
+		return statements;
 	}
 
 	public static List<String> nodes(Collection<FileChange> files) {

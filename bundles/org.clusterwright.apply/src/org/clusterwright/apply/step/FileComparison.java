@@ -238,10 +238,10 @@ public final class FileComparison {
 
 	/** Lines that are the design's but for the values of secrets become the design's. */
 	private static String withPlaceholders(String text, String template) {
-		List<String> patterns = secretLines(template);
-		if (patterns.isEmpty()) {
+		if (!template.contains(Secrets.MARK) || text.equals(template)) {
 			return text;
 		}
+		List<String> patterns = secretLines(template);
 		// The value may equal another line, such as the user's name.
 		if (patterns.stream().anyMatch(FileComparison::isSecretAlone) && text.endsWith("\n")
 				&& fitsLineByLine(template, text)) {
@@ -250,17 +250,20 @@ public final class FileComparison {
 		// Lines that differ only in the secret's name are told apart by their order.
 		List<String> unused = new ArrayList<>(patterns);
 		Set<String> plain = template.lines().collect(Collectors.toSet());
-		return Arrays.stream(text.split("\n", -1)).map(line -> Stream.concat(unused.stream(), patterns.stream())
-				.filter(pattern -> !plain.contains(line) && fits(pattern, line)).findFirst().map(pattern -> {
+		return Arrays.stream(text.split("\n", -1)).map(line -> plain.contains(line) ? line : Stream
+				.concat(unused.stream(), patterns.stream()).filter(pattern -> fits(pattern, line)).findFirst().map(pattern -> {
 					unused.remove(pattern);
 					return pattern;
 				}).orElse(line)).collect(Collectors.joining("\n"));
 	}
 
 	private boolean hasOtherSecret(String text, NativeFile file) {
+		if (file.secrets().isEmpty()) {
+			return false;
+		}
 		List<String> lines = List.of(text.split("\n", -1));
 		List<String> patterns = List.of(withPlaceholders(text, file.content().text()).split("\n", -1));
-		return !file.secrets().isEmpty() && IntStream.range(0, lines.size())
+		return IntStream.range(0, lines.size())
 				.filter(i -> patterns.get(i).contains(Secrets.MARK)).anyMatch(i -> CibSecrets.valuesIn(patterns.get(i),
 				lines.get(i)).entrySet().stream().anyMatch(
 						found -> given.value(found.getKey()).filter(v -> !isWritten(v, found.getValue(), file))

@@ -121,13 +121,13 @@ public record Install(List<FileChange> files, List<String> options) implements A
 
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */
 	private static boolean hasUnknownReader(FileChange file) {
-		return !file.isCosmetic() && switch (file.kind()) {
+		return switch (file.kind()) {
 			case OTHER -> !RepositoryFiles.isRepositoryFile(file.path()) && Stream.of("</domain>", "virt-install ")
 					.noneMatch(file.after().or(file::before).orElse("")::contains);
 			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))
 					.containsAll(FileChange.statements(file.before().orElse("").replaceAll("[ \t]+", " ")));
 			default -> false;
-		};
+		} && !file.isCosmetic();
 	}
 
 	/** install.sh removes nothing, so files that have left the design are moved aside. */

@@ -86,7 +86,7 @@ record DrbdMoveCheck(StorageSite site, Draft draft, DrbdMove move) {
 		move.coming().forEach(this::checkTarget);
 		boolean restarts = !draft.fullStopReasons().isEmpty() || !site.changes().fullStop().isEmpty()
 				|| !site.changes().nodeByNode().isEmpty() || !draft.newNodes().isEmpty() || !draft.files(
-						file -> !file.isCosmetic() && (file.kind() == FileKind.NETWORK || file.kind() == FileKind.BOOT))
+						file -> (file.kind() == FileKind.NETWORK || file.kind() == FileKind.BOOT) && !file.isCosmetic())
 						.isEmpty();
 		if (restarts) {
 			site.refuse("The nodes of " + subject() + " cannot change while the cluster stops, or a node joins or "

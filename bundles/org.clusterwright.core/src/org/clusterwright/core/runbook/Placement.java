@@ -24,9 +24,9 @@ public final class Placement {
 		Optional<EffectiveService> store = guest(site, service).flatMap(guest -> store(site, guest));
 		Optional<EffectiveNode> preferred = store.flatMap(EffectiveService::preferred).or(service::preferred).or(() -> guest(site, service).flatMap(EffectiveGuest::preferred).map(p -> p.value()));
 		List<EffectiveNode> reached = site.cluster().storageStart().reachedFrom(service);
-		return service.nodes().stream().filter(reached::contains).sorted(Comparator.comparingLong(n -> preferred.filter(n::equals).isPresent() ? 0
-				: site.cluster().services().isRivalsHome(service, n) ? Long.MAX_VALUE : priorities.getOrDefault(n, Long.MAX_VALUE - 1)))
-				.toList();
+		service.nodes().stream().filter(n -> site.cluster().services().isRivalsHome(service, n)).forEach(n -> priorities.put(n, Long.MAX_VALUE));
+		preferred.ifPresent(n -> priorities.put(n, 0L));
+		return service.nodes().stream().filter(reached::contains).sorted(Comparator.comparingLong(n -> priorities.getOrDefault(n, Long.MAX_VALUE - 1))).toList();
 	}
 
 	public static Optional<EffectiveGuest> guest(RunbookCluster site, EffectiveService service) {
@@ -50,7 +50,7 @@ public final class Placement {
 
 	/** What normally runs on a node and can run elsewhere. */
 	public static List<EffectiveService> movable(RunbookCluster site, EffectiveNode node) {
-		return site.cluster().services().all().stream().filter(s -> nodes(site, s).size() > 1 && nodes(site, s).get(0) == node).toList();
+		return site.cluster().services().all().stream().filter(s -> s.nodes().contains(node)).filter(s -> nodes(site, s).indexOf(node) == 0 && nodes(site, s).size() > 1).toList();
 	}
 
 	/** Whether a running guest can go from node to node, for which root needs SSH. */

@@ -38,19 +38,26 @@ record RuleImport(ImportableFormat format, DesignDraft draft) {
 	/** {@code files} are the nodes' versions of one path. */
 	void read(NativePath path, List<FoundFile> files, Function<String, Optional<ListedPorts>> listed) {
 		new ClientsImport(format, draft, path, files.getFirst()).read();
-		Map<FoundFile, List<String>> extra = new LinkedHashMap<>();
-		files.forEach(f -> extra.put(f, extraRules(path, f)));
+		Map<FoundFile, List<String>> extra = extraRules(path, files);
 		// Only leading ones: a rule after a drop must stay there.
 		extra.get(files.getFirst()).stream().takeWhile(r -> !r.contains("drop") && !r.contains("reject")).filter(r -> extra.values().stream().allMatch(e -> e.contains(r)))
 				.flatMap(r -> listed.apply(r.strip()).stream()).forEach(p -> p.addTo(draft.design()));
 		RawLines raw = new RawLines(draft, path, files);
-		files.forEach(f -> extraRules(path, f).forEach(r -> raw.add(f, r)));
+		extraRules(path, files).forEach((file, rules) -> rules.forEach(rule -> raw.add(file, rule)));
 		raw.keep();
 	}
 
-	private List<String> extraRules(NativePath path, FoundFile file) {
+	/** The draft is evaluated once for all of them, which is what takes the time. */
+	private Map<FoundFile, List<String>> extraRules(NativePath path, List<FoundFile> files) {
+		EffectiveCluster cluster = draft.effective();
+		Map<FoundFile, List<String>> extra = new LinkedHashMap<>();
+		files.forEach(file -> extra.put(file, extraRules(cluster, path, file)));
+		return extra;
+	}
+
+	private List<String> extraRules(EffectiveCluster cluster, NativePath path, FoundFile file) {
 		String node = draft.nodeOf(file).getName();
-		Set<String> generated = format.file(draft.effective(), node, path).stream().flatMap(f -> format.facts(path.text(), f.content().text()).stream())
+		Set<String> generated = format.file(cluster, node, path).stream().flatMap(f -> format.facts(path.text(), f.content().text()).stream())
 				.map(NativeFact::key).collect(Collectors.toSet());
 		return format.facts(path.text(), file.text()).stream().filter(f -> !generated.contains(f.key())).map(f -> indented(file.text(), f)).toList();
 	}

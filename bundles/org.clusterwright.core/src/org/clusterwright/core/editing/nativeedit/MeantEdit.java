@@ -37,6 +37,7 @@ final class MeantEdit {
 	private final Optional<Map<String, String>> meaning;
 	private final Set<String> touched;
 	private final Map<String, ParsedDesign> parses = new HashMap<>();
+	private final Map<String, Optional<NativeEdit>> afterSplits = new HashMap<>();
 	private final Map<String, Optional<Map<String, String>>> meanings = new HashMap<>();
 
 	/** The design has no errors, and generates the file. */
@@ -57,9 +58,7 @@ final class MeantEdit {
 			return withComments(design.search(node, file, typed, _ -> false));
 		}
 		NativeEdit answer = in(design);
-		Set<String> keys = new HashSet<>(touched);
-		keys.add(file.path().text());
-		for (OwnerEdit split : SharedStatements.splits(design.cluster(), keys).toList()) {
+		for (OwnerEdit split : splits()) {
 			if (offers(answer).stream().noneMatch(this::isPlain)) {
 				answer = after(split, answer);
 			}
@@ -128,7 +127,16 @@ final class MeantEdit {
 
 	private NativeEdit byOwners(EditableDesign start, NativeFile own) {
 		TreeSearch search = new TreeSearch(language, start, start.position(node), file.path());
-		Optional<Attempt.Made> made = search.run(typed);
+		if (search.editOwners(typed) && start == design) {
+			// A patch takes long to write, and would lose against statements that say the same.
+			for (OwnerEdit split : splits()) {
+				NativeEdit answer = after(split, new NativeEdit.Unchanged());
+				if (offers(answer).stream().anyMatch(this::isPlain)) {
+					return answer;
+				}
+			}
+		}
+		Optional<Attempt.Made> made = search.finish();
 		Optional<Offer> offer = made.flatMap(one -> design.offer(OfferKind.RESPELLED, one, node, file.path()));
 		if (offer.isPresent() && members(offer.get().text()) > members(own.content().text())
 				&& !isMeant(offer.get().text())) {
@@ -156,9 +164,16 @@ final class MeantEdit {
 		return cib.split("<primitive ").length;
 	}
 
+	private List<OwnerEdit> splits() {
+		Set<String> keys = new HashSet<>(touched);
+		keys.add(file.path().text());
+		return SharedStatements.splits(design.cluster(), keys).toList();
+	}
+
 	private NativeEdit after(OwnerEdit split, NativeEdit otherwise) {
-		Optional<NativeEdit> answer = split.appliedTo(language, design.parsed().text()).map(design::with)
-				.filter(start -> start.hasTheFilesOf(design)).map(this::in);
+		Optional<NativeEdit> answer = afterSplits.computeIfAbsent(split.description(),
+				_ -> split.appliedTo(language, design.parsed().text()).map(design::with)
+						.filter(start -> start.hasTheFilesOf(design)).map(this::in));
 		List<Offer> offers = answer.map(this::offers).orElse(List.of()).stream().filter(offer -> growth(offer) <= 0
 				&& (isMeant(offer.text()) || offers(otherwise).stream().anyMatch(this::changesSharedBonds)))
 				.flatMap(offer -> extended(offer, offer.proposal().design(), split.description()).stream()).toList();

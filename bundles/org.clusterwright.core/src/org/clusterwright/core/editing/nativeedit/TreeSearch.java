@@ -65,11 +65,11 @@ final class TreeSearch {
 		return path.equals(Cib.PATH) || path.equals(CorosyncConf.PATH);
 	}
 
-	/** Empty if the text cannot be read, or the design does not come to mean the same. It may have errors. */
-	Optional<Attempt.Made> run(String typed) {
+	/** Edits the owners. Returns whether that has left something for a patch. */
+	boolean editOwners(String typed) {
 		ParsedConfig parsed = isCib ? CibParser.parse(typed) : CorosyncParser.parse(typed);
 		if (!parsed.errors().isEmpty()) {
-			return Optional.empty();
+			return false;
 		}
 		wanted = parsed.root();
 		own = tree(design);
@@ -84,7 +84,14 @@ final class TreeSearch {
 					: CorosyncOwners.of(cluster(design), own, wanted)).stream()
 					.sorted(Comparator.comparing(edit -> !edit.hasConsequences())).anyMatch(this::take);
 		}
-		if (open.isEmpty()) {
+		return !open.isEmpty();
+	}
+
+	/** Empty if the text could not be read, or the design does not come to mean the same. It may have errors. */
+	Optional<Attempt.Made> finish() {
+		if (wanted == null) {
+			return Optional.empty();
+		} else if (open.isEmpty()) {
 			return Optional.of(new Attempt.Made(start.validate(design.text()), List.of(), changes));
 		}
 		Optional<ParsedDesign> patched = new OwnerEdit("", false, this::writeTheRest).appliedTo(language, design.text())
