@@ -18,9 +18,9 @@ cli_tune() {
   # Reading logs keeps little, but would fill any heap that it is given with what it has dropped.
   [ "$1" != logs ] || cli_flags="$cli_flags -Xms96m -Xmn20m -XX:SurvivorRatio=3 -XX:MinHeapFreeRatio=15 -XX:MarkSweepDeadRatio=0"
   # The young generation would grow with the machine's memory, and a large design fills it with what is dropped at once.
-  case $1 in generate|export|import) cli_flags="$cli_flags -Xmn64m" ;; esac
-  # Planning drops one predicted state of the cluster after another.
-  case $1 in plan|apply|rollback|runbook) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
+  [ "$1" != generate ] || cli_flags="$cli_flags -Xmn64m"
+  # These drop one predicted state, draft or document after another.
+  case $1 in plan|apply|rollback|runbook|export|import) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
 }
 
 # cli_run VERB ARG...   replaces the shell with the command line.

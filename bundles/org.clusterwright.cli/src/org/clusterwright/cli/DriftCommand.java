@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -188,23 +187,19 @@ final class DriftCommand extends Verb {
 		JsonArray items = new JsonArray();
 		for (Item item : drift.items()) {
 			JsonObject object = new JsonObject();
-			object.addProperty("kind", word(item.kind()));
+			object.addProperty("kind", WordList.id(item.kind()));
 			object.addProperty("id", item.id());
 			object.addProperty("title", item.title());
 			object.addProperty("diff", item.diff());
 			object.addProperty("problem", item.isProblem());
-			object.addProperty("cause", word(item.cause()));
+			object.addProperty("cause", WordList.id(item.cause()));
 			object.addProperty("advice", item.advice());
 			items.add(object);
 		}
 		session.json().addProperty("cluster", session.design().name());
-		session.json().addProperty("state", word(drift.state()));
+		session.json().addProperty("state", WordList.id(drift.state()));
 		session.json().addProperty("summary", drift.verdict());
 		session.json().add("items", items);
 		session.json().add("unchecked", JsonArrays.of(drift.unchecked()));
-	}
-
-	private static String word(Enum<?> constant) {
-		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 }

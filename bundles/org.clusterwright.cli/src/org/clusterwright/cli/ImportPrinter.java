@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -109,7 +108,7 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 			json.name("notes").beginArray();
 			for (ImportNote note : design.notes()) {
 				json.beginObject().name("file").value(note.file()).name("line").value(note.place().line()).name("column").value(note.place().column());
-				json.name("kind").value(word(note.kind())).name("message").value(note.text()).endObject();
+				json.name("kind").value(WordList.id(note.kind())).name("message").value(note.text()).endObject();
 			}
 			json.endArray().name("sources").beginArray();
 			for (ImportedFile source : design.files()) {
@@ -136,7 +135,7 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 		json.beginObject().name("file").value(source.file().name()).name("node").value(source.file().node().orElse(null)).name("format").value(source.format());
 		json.name("lines").beginArray();
 		for (ImportedLine line : source.lines()) {
-			json.beginObject().name("line").value(line.place().line()).name("outcome").value(word(line.outcome())).name("message").value(line.explanation());
+			json.beginObject().name("line").value(line.place().line()).name("outcome").value(WordList.id(line.outcome())).name("message").value(line.explanation());
 			json.name("designLine").value(line.design().map(Place::line).orElse(null)).endObject();
 		}
 		json.endArray().endObject();
@@ -147,10 +146,6 @@ record ImportPrinter(ImportedDesign design, Optional<Path> file, Streams streams
 	}
 
 	private static String line(String name, Place place, Enum<?> kind, String text) {
-		return printable(name + ":" + place.line() + ": " + word(kind) + ": " + text);
-	}
-
-	private static String word(Enum<?> kind) {
-		return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+		return printable(name + ":" + place.line() + ": " + WordList.id(kind) + ": " + text);
 	}
 }

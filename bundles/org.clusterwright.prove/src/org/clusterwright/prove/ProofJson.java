@@ -6,10 +6,10 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.clusterwright.model.text.WordList;
 import org.clusterwright.prove.TestResult.Status;
 import org.clusterwright.prove.trial.TestRun.Moment;
 
@@ -52,10 +52,10 @@ public final class ProofJson {
 
 	private void test(TestResult result) throws IOException {
 		json.beginObject().name("number").value(result.test().number()).name("what").value(result.test().what()).name("aim").value(result.test().aim());
-		json.name("basis").value(word(result.basis().kind())).name("why").value(result.basis().why()).name("result").value(word(result.status()));
+		json.name("basis").value(WordList.id(result.basis().kind())).name("why").value(result.basis().why()).name("result").value(WordList.id(result.status()));
 		json.name("faults").beginArray();
 		for (Fault fault : result.faults()) {
-			json.beginObject().name("kind").value(word(fault.kind())).name("text").value(fault.text()).endObject();
+			json.beginObject().name("kind").value(WordList.id(fault.kind())).name("text").value(fault.text()).endObject();
 		}
 		json.endArray();
 		if (result.forecast().isPresent()) {
@@ -114,10 +114,6 @@ public final class ProofJson {
 		json.endArray();
 	}
 
-	private static String word(Enum<?> constant) {
-		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
-
 	/** What {@link #write} wrote; absent if the text is anything else. */
 	public static Optional<List<Comparison.Row>> read(String text) {
 		Saved saved;
@@ -138,7 +134,7 @@ public final class ProofJson {
 		if (test == null || test.number() == null || test.what() == null || test.aim() == null || test.faults() == null || test.faults().contains(null)) {
 			return Optional.empty();
 		}
-		return List.of(Status.values()).stream().filter(s -> word(s).equals(test.result())).findFirst().map(status -> {
+		return List.of(Status.values()).stream().filter(s -> WordList.id(s).equals(test.result())).findFirst().map(status -> {
 			Optional<Outcome> outcome = Optional.ofNullable(status == Status.NOT_RUN ? test.predicted() : test.measured());
 			Optional<String> text = status == Status.NOT_RUN ? outcome.map(Outcome::summary) : test.faults().stream().findFirst().map(SavedFault::text);
 			OptionalLong millis = outcome.map(Outcome::seconds).map(s -> OptionalLong.of(Math.round(s * 1000))).orElse(OptionalLong.empty());

@@ -251,7 +251,8 @@ public final class FileComparison {
 		List<String> unused = new ArrayList<>(patterns);
 		Set<String> plain = template.lines().collect(Collectors.toSet());
 		return Arrays.stream(text.split("\n", -1)).map(line -> plain.contains(line) ? line : Stream
-				.concat(unused.stream(), patterns.stream()).filter(pattern -> fits(pattern, line)).findFirst().map(pattern -> {
+				.concat(unused.stream(), patterns.stream()).filter(pattern -> fits(pattern, line)).findFirst()
+				.map(pattern -> {
 					unused.remove(pattern);
 					return pattern;
 				}).orElse(line)).collect(Collectors.joining("\n"));

@@ -20,11 +20,6 @@ import org.clusterwright.model.text.WordList;
 public record StepConsequences(List<String> deletedServices, List<String> deletedParts, List<String> started,
 		List<String> promoted, List<String> rebooted, List<String> lasting, List<String> redefined,
 		List<String> overwritten, boolean formatsBlankSpace) {
-
-	public static final StepConsequences NONE =
-			new StepConsequences(List.of(), List.of(), List.of(), List.of(), List.of(),
-			List.of(), List.of(), List.of(), false);
-
 	static StepConsequences of(List<Step> steps) {
 		return new StepConsequences(all(steps, StepConsequences::deletedServices),
 				all(steps, StepConsequences::deletedParts),

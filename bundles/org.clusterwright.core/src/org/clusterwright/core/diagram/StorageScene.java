@@ -29,7 +29,6 @@ public final class StorageScene {
 	private static final int LANE = 3;
 	private static final int FIRST_LINE = 4;
 	private static final int MOST_NAMED = 2;
-	private static final int MOST_UPRIGHT = 4;
 
 	private final EffectiveCluster cluster;
 	private final List<Shape> shapes = new ArrayList<>();

@@ -113,7 +113,8 @@ public record RichText(List<Run> runs) {
 		return text.toString();
 	}
 
-	private static String meant(String text) {
+	/** With the characters that have been kept from being read as markup. */
+	public static String meant(String text) {
 		StringBuilder meant = new StringBuilder(text);
 		for (int i = 0; i < meant.length(); i++) {
 			int meaning = meant.charAt(i) - STANDING;

@@ -3,6 +3,8 @@ package org.clusterwright.core.files;
 import java.io.IOException;
 import java.io.InputStream;
 
+import org.apache.commons.io.input.ProxyInputStream;
+
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -41,38 +43,19 @@ public final class UntrustedTar extends TarArchiveInputStream {
 	}
 
 	/** Allows the content of the current entry and the headers of the next. */
-	private static final class Allowance extends InputStream {
-
-		private final InputStream archive;
+	private static final class Allowance extends ProxyInputStream {
 		private long left = MAX_HEADER_BYTES;
 
 		Allowance(InputStream archive) {
-			this.archive = archive;
+			super(archive);
 		}
 
 		@Override
-		public int read() throws IOException {
-			spend(1);
-			return archive.read();
-		}
-
-		@Override
-		public int read(byte[] data, int from, int length) throws IOException {
-			int read = archive.read(data, from, length);
-			spend(Math.max(read, 0));
-			return read;
-		}
-
-		private void spend(int bytes) throws IOException {
-			left -= bytes;
+		protected void afterRead(int bytes) throws IOException {
+			left -= Math.max(bytes, 0);
 			if (left < 0) {
 				throw new IOException("the archive is damaged: a header is too large");
 			}
-		}
-
-		@Override
-		public void close() throws IOException {
-			archive.close();
 		}
 	}
 }

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.model.stack.Stacks;
 
 /** A way of several steps, each with what it says and where it leads, with the values of a design put in. */
@@ -35,7 +36,7 @@ public record Guide(String id, String title, String intro, List<Step> steps) {
 
 	/** @param unknown gets what looks like a value and is none */
 	public static Guide of(String id, HelpValues values, Set<String> unknown) {
-		return parse(id, new HelpTemplate(values, n -> List.of(), unknown).expand(HelpChapters.source("guides", id, values.stack())).stream().map(HelpMarkup::plain).toList());
+		return parse(id, new HelpTemplate(values, n -> List.of(), unknown).expand(HelpChapters.source("guides", id, values.stack())).stream().map(RichText::meant).toList());
 	}
 
 	/** The tour of the desktop. It is about an example, so it takes no values from the user's design. */

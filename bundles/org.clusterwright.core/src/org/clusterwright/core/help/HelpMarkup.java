@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.clusterwright.core.document.RichText;
 import org.clusterwright.core.help.HelpPage.Block;
 import org.clusterwright.core.help.HelpPage.Run;
 import org.clusterwright.core.help.HelpPage.Shape;
@@ -45,21 +46,10 @@ final class HelpMarkup {
 		return escaped.toString();
 	}
 
-	static String plain(String text) {
-		StringBuilder plain = new StringBuilder(text);
-		for (int i = 0; i < plain.length(); i++) {
-			int meaning = plain.charAt(i) - STANDING;
-			if (meaning >= 0 && meaning < MEANING.length()) {
-				plain.setCharAt(i, MEANING.charAt(meaning));
-			}
-		}
-		return plain.toString();
-	}
-
 	static HelpPage page(String id, List<String> lines) {
 		HelpMarkup markup = new HelpMarkup(id);
 		markup.read(lines);
-		return new HelpPage(id, plain(markup.title), plain(markup.text.toString()), markup.runs, markup.blocks);
+		return new HelpPage(id, RichText.meant(markup.title), RichText.meant(markup.text.toString()), markup.runs, markup.blocks);
 	}
 
 	private void read(List<String> lines) {
@@ -103,7 +93,7 @@ final class HelpMarkup {
 		if (level == 1) {
 			title = words;
 		}
-		runs.add(new Run(text.length(), words.length(), level == 1 ? Style.TITLE : level == 2 ? Style.HEADING : Style.SUBHEADING, plain(words)));
+		runs.add(new Run(text.length(), words.length(), level == 1 ? Style.TITLE : level == 2 ? Style.HEADING : Style.SUBHEADING, RichText.meant(words)));
 		text.append(words).append('\n');
 	}
 
@@ -169,7 +159,7 @@ final class HelpMarkup {
 	}
 
 	private void run(String words, Style style, String target) {
-		runs.add(new Run(text.length(), words.length(), style, plain(target)));
+		runs.add(new Run(text.length(), words.length(), style, RichText.meant(target)));
 		text.append(words);
 	}
 

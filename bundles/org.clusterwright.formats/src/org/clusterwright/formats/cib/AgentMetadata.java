@@ -53,11 +53,6 @@ public final class AgentMetadata implements ImportableFormat {
 	}
 
 	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH);
-	}
-
-	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.command(PATH, SCRIPT));
 	}

@@ -126,11 +126,6 @@ public final class NftablesConf implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH.text());
-	}
-
-	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.files(PATH.text()));
 	}

@@ -19,7 +19,7 @@ import org.clusterwright.formats.RawFragments;
 import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.InterfaceFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.design.Node;
@@ -28,7 +28,7 @@ import org.clusterwright.model.effective.EffectiveInterface;
 import org.clusterwright.model.effective.EffectiveNode;
 
 /** The ifcfg files of EL6's network scripts, one for each interface. */
-public final class Ifcfg implements EditableFormat, ImportableFormat {
+public final class Ifcfg implements EditableFormat, InterfaceFormat {
 	static final String DIRECTORY = "/etc/sysconfig/network-scripts";
 	private static final Pattern VARIABLE = Pattern.compile("(?m)^[ \\t]*+(?:export )?(?:DEVICE|DEVICETYPE|ONBOOT|BOOTPROTO|TYPE|HWADDR|IPADDR\\w*+|IPV6ADDR"
 			+ "|STARTMODE|MASTER|BRIDGE|BONDING_OPTS|VLAN|NM_CONTROLLED|ESSID)=");
@@ -41,16 +41,7 @@ public final class Ifcfg implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return files(cluster, List.of());
-	}
-
-	@Override
-	public List<NativeFile> compared(EffectiveCluster cluster) {
-		return files(cluster, cluster.interfaces().unattached());
-	}
-
-	private static List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
+	public List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {

@@ -21,7 +21,7 @@ import org.clusterwright.formats.TracedWriter;
 import org.clusterwright.formats.edits.TracedEdits;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.InterfaceFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.formats.imports.RawLines;
@@ -40,7 +40,7 @@ import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.IpVersion;
 
 /** The route-DEVICE and route6-DEVICE files with the static routes of each network. */
-public final class RouteFiles implements EditableFormat, ImportableFormat {
+public final class RouteFiles implements EditableFormat, InterfaceFormat {
 	private static final String PREFIX = "route-";
 	private static final Pattern FILE_NAME = Pattern.compile("(?:route|rule)6?-[\\w.:-]{1,100}");
 	private static final Pattern ROUTE = Pattern.compile("(?m)^[ \\t]*+(?:default|[0-9./]{7,18}+)[ \\t]++(?:via|dev)[ \\t]");
@@ -53,16 +53,7 @@ public final class RouteFiles implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return files(cluster, List.of());
-	}
-
-	@Override
-	public List<NativeFile> compared(EffectiveCluster cluster) {
-		return files(cluster, cluster.interfaces().unattached());
-	}
-
-	private static List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
+	public List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
 		RawFragments raw = new RawFragments(cluster);
 		return cluster.nodes().stream().flatMap(node -> networks(cluster, node, further)
 				.flatMap(n -> Stream.of(IpVersion.values()).flatMap(v -> print(n, v, raw, node).stream()))).toList();

@@ -31,7 +31,7 @@ import org.clusterwright.formats.edits.TracedEdits;
 import org.clusterwright.formats.imports.ConfiguredInterface;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.InterfaceFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.model.design.DesignFactory;
@@ -50,7 +50,7 @@ import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.values.IpVersion;
 
 /** Debian's interfaces(5). The file lies in interfaces.d unless the design takes over the main one; raw text always names the main one. */
-public final class InterfacesFile implements EditableFormat, ImportableFormat {
+public final class InterfacesFile implements EditableFormat, InterfaceFormat {
 	static final NativePath MAIN = new NativePath("/etc/network/interfaces");
 	static final String DIRECTORY = MAIN + ".d";
 	static final String PARAMETER = "interfaces-file";
@@ -61,18 +61,14 @@ public final class InterfacesFile implements EditableFormat, ImportableFormat {
 		return "interfaces";
 	}
 
-	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return files(cluster, List.of());
-	}
-
 	static NativePath path(EffectiveCluster cluster) {
 		// source-directory skips names with other characters.
 		return Settings.parsed(cluster.design(), PARAMETER, NativePath::new).map(Effective::value)
 				.orElseGet(() -> NativePath.of(DIRECTORY, cluster.name().value().replaceAll("[^\\w-]|^$", "_")));
 	}
 
-	private static List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
+	@Override
+	public List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
@@ -121,11 +117,6 @@ public final class InterfacesFile implements EditableFormat, ImportableFormat {
 	@Override
 	public boolean recognises(FoundFile file) {
 		return STANZA.matcher(file.text()).find();
-	}
-
-	@Override
-	public List<NativeFile> compared(EffectiveCluster cluster) {
-		return files(cluster, cluster.interfaces().unattached());
 	}
 
 	@Override

@@ -18,7 +18,9 @@ public interface ImportableFormat extends NativeFormat {
 	}
 
 	/** Whether a file in a folder or archive is worth reading, judging by its path on the node. */
-	boolean wants(String path);
+	default boolean wants(String path) {
+		return probes().stream().anyMatch(probe -> probe.path().equals(path));
+	}
 
 	/** What to fetch from a running node. */
 	default List<Probe> probes() {

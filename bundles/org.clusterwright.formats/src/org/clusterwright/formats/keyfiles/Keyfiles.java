@@ -22,7 +22,7 @@ import org.clusterwright.formats.edits.TracedEdits;
 import org.clusterwright.formats.imports.ConfiguredInterface;
 import org.clusterwright.formats.imports.DesignDraft;
 import org.clusterwright.formats.imports.FoundFile;
-import org.clusterwright.formats.imports.ImportableFormat;
+import org.clusterwright.formats.imports.InterfaceFormat;
 import org.clusterwright.formats.imports.NativeFact;
 import org.clusterwright.formats.imports.Probe;
 import org.clusterwright.formats.ini.IniLine;
@@ -33,7 +33,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.values.IpVersion;
 
 /** NetworkManager's connection profiles, one for each device. Raw text is appended: a repeated section continues the first, and the last value wins. */
-public final class Keyfiles implements EditableFormat, ImportableFormat {
+public final class Keyfiles implements EditableFormat, InterfaceFormat {
 	static final String DIRECTORY = "/etc/NetworkManager/system-connections";
 	static final String EXTENSION = ".nmconnection";
 
@@ -43,11 +43,7 @@ public final class Keyfiles implements EditableFormat, ImportableFormat {
 	}
 
 	@Override
-	public List<NativeFile> generate(EffectiveCluster cluster) {
-		return files(cluster, List.of());
-	}
-
-	private static List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
+	public List<NativeFile> files(EffectiveCluster cluster, List<EffectiveInterface> further) {
 		RawFragments raw = new RawFragments(cluster);
 		List<NativeFile> files = new ArrayList<>();
 		for (EffectiveNode node : cluster.nodes()) {
@@ -78,11 +74,6 @@ public final class Keyfiles implements EditableFormat, ImportableFormat {
 	@Override
 	public boolean recognises(FoundFile file) {
 		return file.text().contains("[connection]") && !Profile.of(file.text()).get("connection.type").isEmpty();
-	}
-
-	@Override
-	public List<NativeFile> compared(EffectiveCluster cluster) {
-		return files(cluster, cluster.interfaces().unattached());
 	}
 
 	@Override

@@ -85,11 +85,6 @@ public final class TimeZoneStep implements ImportableFormat {
 				Optional.empty())).stream().toList();
 	}
 
-	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH);
-	}
-
 	/** The link is the truth: timedatectl leaves /etc/timezone as it was, and not every system has that file. */
 	@Override
 	public List<Probe> probes() {

@@ -22,11 +22,6 @@ public final class EnabledUnits implements ImportableFormat {
 	}
 
 	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH);
-	}
-
-	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.command(PATH, "systemctl list-unit-files corosync.service pacemaker.service"));
 	}

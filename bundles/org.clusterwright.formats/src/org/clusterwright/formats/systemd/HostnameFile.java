@@ -41,11 +41,6 @@ public final class HostnameFile implements ImportableFormat {
 	}
 
 	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH.text());
-	}
-
-	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.files(PATH.text()));
 	}

@@ -51,11 +51,6 @@ public final class LinkAddresses implements ImportableFormat {
 	}
 
 	@Override
-	public boolean wants(String path) {
-		return path.equals(PATH);
-	}
-
-	@Override
 	public List<Probe> probes() {
 		return List.of(Probe.command(PATH, "ip -d address"));
 	}

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import org.clusterwright.model.design.Bmc;
 import org.clusterwright.model.design.Bond;
@@ -342,13 +343,8 @@ public final class NextFree {
 	}
 
 	private <T extends EObject> Stream<T> all(Class<T> type) {
-		List<T> found = new ArrayList<>();
-		cluster.eAllContents().forEachRemaining(e -> {
-			if (type.isInstance(e)) {
-				found.add(type.cast(e));
-			}
-		});
-		return found.stream();
+		Iterable<EObject> contents = cluster::eAllContents;
+		return StreamSupport.stream(contents.spliterator(), false).filter(type::isInstance).map(type::cast).toList().stream();
 	}
 
 	private static long first(long from, Predicate<Long> used) {

@@ -21,7 +21,9 @@ public interface Quorum {
 	long nodeVotes();
 
 	/** Votes of all nodes and the quorum disk. */
-	long totalVotes();
+	default long totalVotes() {
+		return nodeVotes() + diskVotes().map(Effective::value).orElse(0L);
+	}
 
 	/** Votes that must be present for the cluster to work. */
 	long quorum();

@@ -3,6 +3,7 @@ package org.clusterwright.model.text;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 
 /** Lists in English sentences. */
 public final class WordList {
@@ -30,5 +31,10 @@ public final class WordList {
 	/** Such as "1 node" or "2 nodes". */
 	public static String count(long number, String noun) {
 		return number + " " + noun + (number == 1 ? "" : "s");
+	}
+
+	/** A constant as JSON spells it, such as "not-run". */
+	public static String id(Enum<?> constant) {
+		return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 }

@@ -7,7 +7,6 @@ import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
-import org.eclipse.swt.widgets.Control;
 import org.eclipse.swt.widgets.Label;
 
 /** The line below a native file that says whether it can be edited, and has the buttons while it is. */
@@ -48,7 +47,7 @@ final class EditBar {
 	}
 
 	void hide() {
-		show(bar, false);
+		Controls.show(bar, false);
 		bar.requestLayout();
 	}
 
@@ -57,16 +56,12 @@ final class EditBar {
 		if (bar.getVisible() && message.equals(text.getText()) && buttons == apply.getVisible() && enabled == apply.getEnabled()) {
 			return;
 		}
-		show(bar, true);
+		Controls.show(bar, true);
 		text.setText(message);
 		for (Button button : new Button[] { apply, discard }) {
-			show(button, buttons);
+			Controls.show(button, buttons);
 			button.setEnabled(enabled);
 		}
 		text.requestLayout();
-	}
-
-	private static void show(Control control, boolean visible) {
-		Controls.show(control, visible);
 	}
 }

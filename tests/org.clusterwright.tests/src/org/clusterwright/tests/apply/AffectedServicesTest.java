@@ -52,7 +52,9 @@ class AffectedServicesTest {
 		Step step = new Step(StepKind.RESOURCES, "Restart", host, List.of(), Effect.RESTARTS, List.of(service),
 				List.of(new ResourceChange(ResourceChange.Kind.RESTART, service, service, false, host, host)), false,
 						false,
-				"", Map.of(), List.of(), List.of(), List.of(), List.of(), StepConsequences.NONE, "", "", Risk.SERVICES);
+				"", Map.of(), List.of(), List.of(), List.of(), List.of(),
+				new StepConsequences(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+				List.of(), false), "", "", Risk.SERVICES);
 		ChangePlan plan = new ChangePlan("any", List.of(step));
 		return AffectedServices.of(plan, List.of(cluster)).over(reported).signs(StorageScene.of(cluster, false))
 				.entrySet().stream().map(each -> each.getKey().text() + ": " + each.getValue().getFirst().word())

@@ -100,7 +100,7 @@ class ComparisonsTest {
 		TreeExport.Result.Written written = (TreeExport.Result.Written) TreeExport.write(plan, directory, TreeRequest.Edited.KEEP, SecretSource.NONE, new NullProgressMonitor());
 		assertEquals(Set.of("ipmi", "pdu"), written.missing());
 		WrittenTree.States states = tree.states(plan, () -> false);
-		assertEquals(written.changes().files(), states.count(ExportState.SAME));
+		assertEquals(written.changes().files(), states.files().values().stream().filter(ExportState.SAME::equals).count());
 		Plan next = plan(Designs.tutorial().replace("version 8", "version 9"));
 		states = tree.states(next, () -> false);
 		assertEquals(ExportState.CHANGED, states.of(on(1, CLUSTER)).orElseThrow());
@@ -161,7 +161,8 @@ class ComparisonsTest {
 	@Test
 	void aPlanKnowsWhatChangedSinceTheLast() {
 		Plan before = plan(Designs.tutorial());
-		assertTrue(PlanChange.between(before, plan(Designs.tutorial())).isEmpty());
+		PlanChange none = PlanChange.between(before, plan(Designs.tutorial()));
+		assertTrue(none.changed().isEmpty() && none.added().isEmpty());
 		PlanChange change = PlanChange.between(before, plan(Designs.tutorial().replace("version 8", "version 9")));
 		assertEquals(Set.of(on(1, CLUSTER), on(2, CLUSTER)), change.changed().keySet());
 		assertEquals(1, change.in(on(1, CLUSTER)).size());

@@ -54,7 +54,7 @@ class WrittenBundlesTest {
 		assertFalse(tree.states(plan, () -> false).exists());
 		BundleExport.write(Exports.tutorial(directory, format), Optional.empty(), new NullProgressMonitor());
 		WrittenTree.States states = tree.states(plan, () -> false);
-		assertEquals(plan.trees().stream().mapToInt(t -> t.files().size()).sum(), states.count(ExportState.SAME), states.toString());
+		assertEquals(plan.trees().stream().mapToInt(t -> t.files().size()).sum(), states.files().values().stream().filter(ExportState.SAME::equals).count(), states.toString());
 		Plan next = Exports.request(Designs.tutorial().replace("version 8", "version 9"), Designs.FORMATS, directory, format).plan();
 		states = tree.states(next, () -> false);
 		assertEquals(ExportState.CHANGED, states.of(CLUSTER).orElseThrow());
@@ -84,7 +84,7 @@ class WrittenBundlesTest {
 		Plan plan = Exports.tutorial(top, BundleFormat.TAR_GZ).plan();
 		WrittenTree tree = new WrittenTree(new WrittenPlace(top.resolve("out"), WrittenPlace.Shape.BUNDLES));
 		NodeTree first = plan.trees().get(0);
-		assertEquals(first.files().size(), tree.states(plan, () -> false).count(ExportState.NEW));
+		assertEquals(first.files().size(), tree.states(plan, () -> false).files().values().stream().filter(ExportState.NEW::equals).count());
 		assertTrue(tree.shown("an-node01", file(plan, HOSTS)).isEmpty());
 	}
 

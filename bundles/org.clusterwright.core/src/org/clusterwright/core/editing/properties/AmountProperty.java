@@ -118,11 +118,6 @@ public record AmountProperty(EReference feature, List<PercentBase> bases, Set<Co
 	}
 
 	@Override
-	public void erase(EObject owner) {
-		throw new RefusedEdit("A value is required.");
-	}
-
-	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		try {
 			parse(text.strip());

@@ -63,11 +63,6 @@ public record DualPrimaryProperty() implements Property {
 	}
 
 	@Override
-	public Optional<String> complaint(EObject owner, String text) {
-		return Optional.empty();
-	}
-
-	@Override
 	public List<Region> regions(EObject owner) {
 		return statement(owner).flatMap(Regions::of).stream().toList();
 	}

@@ -3,6 +3,8 @@ package org.clusterwright.core.editing.properties;
 import java.util.List;
 import java.util.Optional;
 
+import org.clusterwright.core.editing.edits.DependentWords;
+import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.dsl.ide.Regions;
 import org.clusterwright.dsl.ide.Regions.Region;
 import org.clusterwright.model.effective.Effective;
@@ -25,6 +27,15 @@ public interface FeatureBacked extends Property {
 			return derivation().get().of(cluster, owner).map(value -> value.map(Derivation::text));
 		}
 		return written(owner).map(text -> Effective.set(text, owner, feature()));
+	}
+
+	@Override
+	default void erase(EObject owner) {
+		if (!isOptional()) {
+			throw new RefusedEdit("A value is required.");
+		}
+		owner.eUnset(feature());
+		DependentWords.erased(owner, feature());
 	}
 
 	@Override

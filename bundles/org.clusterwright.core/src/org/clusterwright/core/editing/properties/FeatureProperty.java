@@ -116,15 +116,6 @@ public record FeatureProperty(EAttribute feature, boolean isOptional, Optional<D
 	}
 
 	@Override
-	public void erase(EObject owner) {
-		if (!isOptional) {
-			throw new RefusedEdit("A value is required.");
-		}
-		owner.eUnset(feature);
-		DependentWords.erased(owner, feature);
-	}
-
-	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		try {
 			parse(text.strip());

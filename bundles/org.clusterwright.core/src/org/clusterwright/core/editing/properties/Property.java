@@ -37,7 +37,9 @@ public interface Property {
 	void erase(EObject owner);
 
 	/** Says before an edit what is wrong with a typed text; absent where nothing is. */
-	Optional<String> complaint(EObject owner, String text);
+	default Optional<String> complaint(EObject owner, String text) {
+		return Optional.empty();
+	}
 
 	/** The parts of the text that say the property; findings there belong to its field. */
 	List<Region> regions(EObject owner);

@@ -52,15 +52,6 @@ public record ReferenceProperty(EReference feature, boolean isOptional, Optional
 	}
 
 	@Override
-	public void erase(EObject owner) {
-		if (!isOptional) {
-			throw new RefusedEdit("A value is required.");
-		}
-		owner.eUnset(feature);
-		DependentWords.erased(owner, feature);
-	}
-
-	@Override
 	public Optional<String> complaint(EObject owner, String text) {
 		return ReferenceCandidates.find(owner, feature.getEReferenceType(), text.strip()).isPresent() ? Optional.empty() : Optional.of(missing(text));
 	}

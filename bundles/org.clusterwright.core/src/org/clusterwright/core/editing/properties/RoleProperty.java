@@ -48,11 +48,6 @@ public record RoleProperty(NetworkRole role) implements Property {
 	}
 
 	@Override
-	public Optional<String> complaint(EObject owner, String text) {
-		return Optional.empty();
-	}
-
-	@Override
 	public List<Region> regions(EObject owner) {
 		List<Region> all = Regions.of(owner, DesignPackage.Literals.NETWORK__ROLES);
 		int index = ((Network) owner).getRoles().indexOf(role);

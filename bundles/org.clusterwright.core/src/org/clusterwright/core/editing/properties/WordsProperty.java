@@ -35,9 +35,4 @@ public record WordsProperty(EAttribute feature) implements FeatureBacked {
 	public void erase(EObject owner) {
 		words(owner).clear();
 	}
-
-	@Override
-	public Optional<String> complaint(EObject owner, String text) {
-		return Optional.empty();
-	}
 }

@@ -39,10 +39,6 @@ public final class WrittenTree {
 		public Optional<ExportState> of(FileRef file) {
 			return Optional.ofNullable(files.get(file));
 		}
-
-		public long count(ExportState state) {
-			return files.values().stream().filter(s -> s == state).count();
-		}
 	}
 
 	private static final String WHOLE = "";

@@ -22,10 +22,6 @@ public record PlanChange(Map<FileRef, List<Change>> changed, Set<FileRef> added)
 		added = Set.copyOf(added);
 	}
 
-	public boolean isEmpty() {
-		return changed.isEmpty() && added.isEmpty();
-	}
-
 	public List<Change> in(FileRef file) {
 		return changed.getOrDefault(file, List.of());
 	}

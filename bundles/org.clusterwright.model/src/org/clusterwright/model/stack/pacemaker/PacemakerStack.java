@@ -54,10 +54,6 @@ public final class PacemakerStack implements Stack {
 	private static final Map<Distribution, Stack> STACKS = Stream.of(Distribution.values())
 			.collect(Collectors.toMap(distribution -> distribution, PacemakerStack::new));
 
-	public static final Stack EL9 = on(Distribution.EL9);
-	public static final Stack DEBIAN12 = on(Distribution.DEBIAN12);
-	public static final Stack DEBIAN13 = on(Distribution.DEBIAN13);
-
 	/** mkfs.gfs2(8) takes a cluster name of 32 characters; Red Hat supports 32 nodes. */
 	private static final Limits LIMITS = new Limits(32, 32);
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/pacemaker/cib.xml", Pattern.compile(" epoch=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));

@@ -47,11 +47,6 @@ final class VoteQuorum implements Quorum {
 	}
 
 	@Override
-	public long totalVotes() {
-		return nodeVotes() + diskVotes().map(Effective::value).orElse(0L);
-	}
-
-	@Override
 	public long quorum() {
 		return twoNode().value() ? 1 : Math.max(expectedVotes().map(Effective::value).orElse(0L), totalVotes()) / 2 + 1;
 	}

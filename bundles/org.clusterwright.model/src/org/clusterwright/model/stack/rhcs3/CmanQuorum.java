@@ -67,11 +67,6 @@ final class CmanQuorum implements Quorum {
 	}
 
 	@Override
-	public long totalVotes() {
-		return nodeVotes() + diskVotes().map(Effective::value).orElse(0L);
-	}
-
-	@Override
 	public long quorum() {
 		long expected = Math.max(expectedVotes().map(Effective::value).orElse(0L), twoNode().value() ? 0 : totalVotes());
 		return twoNode().value() ? 1 : expected / 2 + 1;

@@ -7,18 +7,17 @@ import org.clusterwright.core.editing.session.ClusterSnapshot;
 import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.ActiveDesign;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.ui.IWorkbenchPage;
 
 /** Keeps a view at the cluster of the window's design, and the cluster at the design's text. */
 final class FollowedCluster {
 	private final Consumer<Optional<LiveCluster>> view;
 	private final Consumer<ClusterSnapshot> states;
-	private final Consumer<ClusterSession> sessions = this::follow;
-	private final Consumer<ClusterSnapshot> snapshots = s -> update();
+	private final SnapshotFeed feed = new SnapshotFeed(_ -> update());
 	private final Runnable chosen = this::update;
 	private final Runnable leave;
 	private OpenDesign design;
-	private ClusterSession session;
 	private LiveCluster shown;
 	private boolean told;
 
@@ -30,18 +29,8 @@ final class FollowedCluster {
 	}
 
 	private void turnTo(OpenDesign next) {
-		leaveDesign();
 		design = next;
-		if (next != null) {
-			next.addSessionListener(sessions);
-		}
-		update();
-	}
-
-	private void follow(ClusterSession next) {
-		leaveSession();
-		session = next;
-		next.addListener(snapshots);
+		feed.follow(next);
 		update();
 	}
 
@@ -52,27 +41,13 @@ final class FollowedCluster {
 			told = true;
 			view.accept(Optional.ofNullable(now));
 		}
-		Optional.ofNullable(session).flatMap(ClusterSession::current).ifPresent(states);
-	}
-
-	private void leaveSession() {
-		if (session != null) {
-			session.removeListener(snapshots);
-			session = null;
-		}
-	}
-
-	private void leaveDesign() {
-		leaveSession();
-		if (design != null) {
-			design.removeSessionListener(sessions);
-			design = null;
-		}
+		Optional.ofNullable(design).flatMap(OpenDesign::session).flatMap(ClusterSession::current).ifPresent(states);
 	}
 
 	void end() {
 		leave.run();
 		LiveClusters.removeListener(chosen);
-		leaveDesign();
+		feed.close();
+		design = null;
 	}
 }

@@ -16,6 +16,7 @@ import org.clusterwright.status.ClusterWatch;
 import org.clusterwright.status.PlannedCluster;
 import org.clusterwright.status.live.LiveCluster;
 import org.clusterwright.ui.design.OpenDesign;
+import org.clusterwright.ui.design.SnapshotFeed;
 import org.eclipse.swt.widgets.Display;
 
 /** Tells of the state of a design's running cluster, at the place that the user has chosen. For the UI thread. */
@@ -27,11 +28,9 @@ public final class FollowedStatus {
 	private final Consumer<ClusterWatch> show;
 	private final Display display = Display.getCurrent();
 	private final AtomicBoolean waiting = new AtomicBoolean();
-	private final Consumer<ClusterSession> sessions = this::follow;
-	private final Consumer<ClusterSnapshot> snapshots = this::follow;
+	private final SnapshotFeed feed = new SnapshotFeed(this::follow);
 	private final Runnable chosen = this::chosen;
 	private final Runnable changes = this::changed;
-	private ClusterSession session;
 	private ClusterWatch watch;
 	private boolean ended;
 
@@ -40,7 +39,7 @@ public final class FollowedStatus {
 		this.design = design;
 		this.show = show;
 		LiveClusters.addListener(chosen);
-		design.addSessionListener(sessions);
+		feed.follow(design);
 		turn();
 	}
 
@@ -56,13 +55,6 @@ public final class FollowedStatus {
 	/** Empty if no view has shown that cluster yet. */
 	public static Optional<ClusterStatus> known(LiveCluster cluster) {
 		return Optional.ofNullable(ALL.get(cluster)).map(ClusterWatch::status);
-	}
-
-	private void follow(ClusterSession next) {
-		leaveSession();
-		session = next;
-		next.addListener(snapshots);
-		turn();
 	}
 
 	private void follow(ClusterSnapshot snapshot) {
@@ -117,18 +109,10 @@ public final class FollowedStatus {
 		}
 	}
 
-	private void leaveSession() {
-		if (session != null) {
-			session.removeListener(snapshots);
-			session = null;
-		}
-	}
-
 	public void end() {
 		ended = true;
 		LiveClusters.removeListener(chosen);
-		design.removeSessionListener(sessions);
-		leaveSession();
+		feed.close();
 		leaveWatch();
 	}
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterwright.apply.desk.DesktopAdvice;
+import org.clusterwright.ui.Controls;
 
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.resources.Cure;
@@ -114,7 +115,7 @@ final class CauseRow extends Composite {
 	void show(Content content, boolean isOpen) {
 		says.setText(content.says);
 		says.setStyleRange(
-				new StyleRange(0, content.says.length(), JudgementText.color(content.color), null, SWT.BOLD));
+				new StyleRange(0, content.says.length(), Controls.color(content.color), null, SWT.BOLD));
 		details.setText(content.details);
 		fold.setText("<a>" + (isOpen ? Messages.cause_less : Messages.cause_more) + "</a>");
 		Widgets.setShown(fold, !content.details.isEmpty() || below.getChildren().length > 1);

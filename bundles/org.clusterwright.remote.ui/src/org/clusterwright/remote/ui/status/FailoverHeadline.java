@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.status.FailoverOutlook;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.swt.SWT;
@@ -44,7 +45,7 @@ public final class FailoverHeadline {
 
 	static Color color(FailoverOutlook.Reply reply, Control on) {
 		Palette palette = Miniature.palette(on);
-		return JudgementText.color(switch (reply) {
+		return Controls.color(switch (reply) {
 			case YES -> palette.good();
 			case NO -> palette.alarm();
 			case UNKNOWN -> palette.caution();

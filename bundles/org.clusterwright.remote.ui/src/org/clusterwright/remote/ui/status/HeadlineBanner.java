@@ -7,6 +7,7 @@ import org.clusterwright.apply.desk.Headline;
 import org.clusterwright.apply.operate.ResourceRow.Tone;
 import org.clusterwright.core.diagram.Palette;
 import org.clusterwright.status.ClusterWatch;
+import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.resource.JFaceResources;
@@ -55,7 +56,7 @@ final class HeadlineBanner {
 			int color = line.tone() == Tone.BAD ? palette.alarm()
 					: line.tone() == Tone.GOOD ? palette.good() : palette.caution();
 			text.setText(words);
-			text.setStyleRange(new StyleRange(0, words.length(), JudgementText.color(color), null));
+			text.setStyleRange(new StyleRange(0, words.length(), Controls.color(color), null));
 		}
 		text.getDisplay().timerExec(line.tone() == Tone.BAD ? TICK_MILLIS : -1, tick);
 	}

@@ -23,7 +23,6 @@ import org.clusterwright.status.ClusterStatus;
 import org.clusterwright.status.Concern;
 import org.clusterwright.status.FailoverObstacle;
 import org.clusterwright.status.StatusCause;
-import org.clusterwright.ui.Controls;
 import org.clusterwright.ui.diagram.Miniature;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
@@ -32,7 +31,6 @@ import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.dnd.Clipboard;
 import org.eclipse.swt.dnd.TextTransfer;
 import org.eclipse.swt.dnd.Transfer;
-import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
 
@@ -184,9 +182,5 @@ public final class JudgementText {
 			case WARNING -> palette().caution();
 			case INFO -> palette().faint();
 		};
-	}
-
-	static Color color(int rgb) {
-		return Controls.color(rgb);
 	}
 }

@@ -56,10 +56,6 @@ final class IndentStrategy implements IAutoEditStrategy {
 	}
 
 	private static String indent(String line) {
-		int end = 0;
-		while (end < line.length() && (line.charAt(end) == ' ' || line.charAt(end) == '\t')) {
-			end++;
-		}
-		return line.substring(0, end);
+		return line.replaceFirst("(?s)[^ \\t].*", "");
 	}
 }
