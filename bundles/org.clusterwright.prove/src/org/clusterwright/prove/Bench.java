@@ -9,6 +9,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.function.Predicate;
 
+import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.model.failure.Part;
 import org.clusterwright.practice.PracticeCluster;
@@ -152,9 +153,9 @@ final class Bench implements AutoCloseable {
 		begin();
 	}
 
-	/** A cluster that has not come to one mind fails the test anyway. */
 	private Recording withClients(Recording recording) throws IOException {
-		return recording.after().isAgreed() ? recording.with(clients.ask(recording.after().running())) : recording;
+		List<ClientResult> results = clients.ask(recording.after());
+		return recording.with(results, stalls.longestSince(prepared));
 	}
 
 	private void begin() throws IOException {

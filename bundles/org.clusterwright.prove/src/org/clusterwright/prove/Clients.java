@@ -2,6 +2,7 @@ package org.clusterwright.prove;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +16,16 @@ import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.client.ClientProbe;
 import org.clusterwright.apply.client.ClientResult;
+import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.apply.client.ClientService;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.practice.PracticeCluster;
+import org.clusterwright.practice.PracticeException;
 import org.clusterwright.remote.SshConfig;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.status.PacemakerView;
 import org.clusterwright.status.live.DesignNode;
 
 /** The client check of one test: the services must answer after it as they did before it. For one thread. */
@@ -38,26 +42,58 @@ final class Clients {
 	Clients(Subject subject, PracticeCluster lab, List<String> running) throws IOException {
 		this.subject = subject;
 		this.lab = lab;
+		Optional<CibElement> cib = CibElement.parse(query(running, "cibadmin --query"));
+		Optional<ClusterMonitor> monitor = monitor(running);
+		Map<ClientService, String> places = new LinkedHashMap<>();
+		if (cib.isPresent() && monitor.isPresent()) {
+			places = places(ClientService.all(cib.get(), monitor.get(), subject::name), monitor.get());
+		}
 		try (Shells shells = login(running)) {
-			baseline = check(shells, running).learnAll(places(running), _ -> List.of());
+			baseline = check(shells, running).learnAll(places, _ -> List.of());
 		}
 	}
 
-	/** Has a result for each service that ran before and runs now. */
-	List<ClientResult> ask(List<String> running) throws IOException {
-		Map<ClientService, String> places = places(running);
-		try (Shells shells = login(running)) {
-			ClientCheck check = check(shells, running);
-			for (ClientService service : places.keySet()) {
-				baseline.placeOf(service).ifPresent(node -> check.recall(baseline, service, node));
+	/** Has a result for each service that runs after the test. */
+	List<ClientResult> ask(Snapshot after) throws IOException {
+		Map<ClientService, ClientResult> asked = after.isAgreed() ? await(after) : Map.of();
+		List<ClientResult> results = new ArrayList<>(asked.values());
+		for (PacemakerView.Resource resource : after.services()) {
+			List<String> nodes = after.nodesOf(resource.id());
+			if (!nodes.isEmpty() && asked.keySet().stream().noneMatch(one -> one.isCalled(resource.id()))) {
+				results.add(new ClientResult(subject.name(resource.id()), resource.id(), nodes.getFirst(),
+						nodes.getFirst(), Verdict.NOT_CHECKED, -1, false, after.isAgreed()
+								? "no answer from before the test is known" : "the nodes disagree on their cluster"));
+			}
+		}
+		return results;
+	}
+
+	private Map<ClientService, ClientResult> await(Snapshot after) throws IOException {
+		try (Shells shells = login(after.running())) {
+			ClientCheck check = check(shells, after.running());
+			for (ClientService service : baseline.services()) {
+				if (!after.nodesOf(service.id()).isEmpty()) {
+					check.recall(baseline, service, baseline.placeOf(service).orElseThrow());
+				}
 			}
 			long start = shells.nanoTime();
-			check.attempt(places, Duration.ZERO, _ -> true);
 			while (!check.pending().isEmpty()) {
-				shells.pause(Duration.ofSeconds(1));
-				check.attempt(places, Duration.ofNanos(shells.nanoTime() - start), _ -> true);
+				Duration waited = Duration.ofNanos(shells.nanoTime() - start);
+				// Pacemaker may be restarting a service that it had started.
+				Map<ClientService, String> places = monitor(after.running())
+						.map(monitor -> places(check.pending(), monitor)).orElse(Map.of());
+				check.attempt(places, waited, _ -> true);
+				for (ClientService service : check.pending()) {
+					if (!places.containsKey(service) && !check.isCheckable(service)) {
+						check.drop(service);
+					} else if (!places.containsKey(service) && waited.compareTo(OPTIONS.patience()) >= 0) {
+						check.hasNotStarted(service, after.nodesOf(service.id()).getFirst(),
+								"Pacemaker no longer lists it as running");
+					}
+				}
+				shells.pause(check.pending().isEmpty() ? Duration.ZERO : Duration.ofSeconds(1));
 			}
-			return List.copyOf(check.results().values());
+			return check.results();
 		}
 	}
 
@@ -78,20 +114,24 @@ final class Clients {
 		return new ClientCheck(shells, new ClientProbe(shells, unames, "/run"), log, nodes);
 	}
 
-	/** Empty if Pacemaker does not answer, which the test is judged for anyway. */
-	private Map<ClientService, String> places(List<String> running) throws IOException {
+	private Map<ClientService, String> places(List<ClientService> services, ClusterMonitor monitor) {
 		Map<ClientService, String> places = new LinkedHashMap<>();
-		Optional<CibElement> cib = CibElement.parse(query(running, "cibadmin --query"));
-		Optional<ClusterMonitor> monitor = ClusterMonitor.parse(query(running, ClusterMonitor.COMMAND));
-		if (cib.isPresent() && monitor.isPresent()) {
-			for (ClientService service : ClientService.all(cib.get(), monitor.get(), subject::name)) {
-				service.host(monitor.get()).ifPresent(uname -> places.put(service, subject.called(uname)));
-			}
+		for (ClientService service : services) {
+			service.host(monitor).ifPresent(uname -> places.put(service, subject.called(uname)));
 		}
 		return places;
 	}
 
+	private Optional<ClusterMonitor> monitor(List<String> running) throws IOException {
+		return ClusterMonitor.parse(query(running, ClusterMonitor.COMMAND));
+	}
+
+	/** Empty if the node does not answer, since it may lose its power at any moment. */
 	private String query(List<String> running, String command) throws IOException {
-		return running.isEmpty() ? "" : lab.run(running.getFirst(), QUERY, "sh", "-c", command).output();
+		try {
+			return running.isEmpty() ? "" : lab.run(running.getFirst(), QUERY, "sh", "-c", command).output();
+		} catch (PracticeException e) {
+			return "";
+		}
 	}
 }

@@ -26,8 +26,9 @@ public record Recording(long begun, long ended, Snapshot before, Snapshot after,
 		clients = clients == null ? List.of() : clients;
 	}
 
-	public Recording with(List<ClientResult> results) {
-		return new Recording(begun, ended, before, after, journal, logs, stall, answer, results);
+	/** @param later the longest stall until the clients had been asked */
+	public Recording with(List<ClientResult> results, long later) {
+		return new Recording(begun, ended, before, after, journal, logs, Math.max(stall, later), answer, results);
 	}
 
 	/** Whether this machine was too busy for timeouts and times to mean anything. */

@@ -77,7 +77,7 @@ class JudgeTest {
 	private static Recorded withClient(Verdict verdict, String detail) throws IOException {
 		Recorded fenced = Recorded.of("no-delay", "F1");
 		ClientResult result = new ClientResult("web", "web", "an-node01", "an-node02", verdict, -1, false, detail);
-		return new Recorded(fenced.subject(), fenced.test(), fenced.recording().with(List.of(result)));
+		return new Recorded(fenced.subject(), fenced.test(), fenced.recording().with(List.of(result), 0));
 	}
 
 	@Test
