@@ -171,7 +171,7 @@ public final class AllServices implements StepCheck {
 				baseline.returnTo(baseline.earlier(kept.get()));
 			}
 			interruptedBaseline = kept.map(baseline::earlier);
-			checks.keep(first, entry, baseline);
+			checks.keep(first, entry, interruptedBaseline.map(baseline::withLostPortsOf).orElse(baseline));
 		}
 		// An interrupted drill has to bring its node back in any case.
 		if (site.clients().isDrill() && !draft.hasNodeOut()) {

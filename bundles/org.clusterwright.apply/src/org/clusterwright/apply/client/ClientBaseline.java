@@ -67,6 +67,13 @@ public final class ClientBaseline {
 		}
 	}
 
+	/** A service that has no port now is as it was earlier, so that a second interruption does not forget its ports. */
+	public ClientBaseline withLostPortsOf(ClientBaseline earlier) {
+		return new ClientBaseline(services.stream()
+				.map(now -> now.hasPorts() ? now : earlier.of(now.service).filter(WatchedService::hasPorts).orElse(now))
+				.toList());
+	}
+
 	public boolean has(ClientService service) {
 		return of(service).isPresent();
 	}

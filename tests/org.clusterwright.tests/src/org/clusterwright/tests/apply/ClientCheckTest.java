@@ -345,6 +345,11 @@ class ClientCheckTest {
 		assertEquals(Verdict.NO_ANSWER, attempt(PATIENCE).getFirst().result().verdict());
 		now.returnTo(now.earlier(kept));
 		assertEquals(kept, now.json());
+		check.drop(service);
+		server.close();
+		ClientBaseline silent = check.learnAll(Map.of(service, "new"), _ -> List.of());
+		assertFalse(silent.json().contains("8080"));
+		assertEquals(kept, silent.withLostPortsOf(silent.earlier(kept)).json());
 	}
 
 	private Map<ClientService, String> unservedOnNew(ClientService... failed) throws IOException {
