@@ -35,8 +35,9 @@ public record InstalledList(String text, List<String> packages) {
 		if (!Files.isRegularFile(file) || Files.size(file) > MOST_BYTES) {
 			throw new IOException(file + " is not a file with a list of packages" + advice);
 		}
-		List<String> lines = TextBytes.of(Files.readAllBytes(file)).lenient().replace("\0", "").lines()
-				.map(String::stripTrailing).toList();
+		// A list that was copied from a terminal or a mail may have color codes and no-break spaces.
+		List<String> lines = TextBytes.of(Files.readAllBytes(file)).lenient().replaceAll("\0|\\e\\[[0-9;]*m", "")
+				.replace('\u00a0', ' ').lines().map(String::stripTrailing).toList();
 		boolean hasRpm = Stacks.named(stack).packaging().format() == Packaging.Format.RPM;
 		InstalledList list = hasRpm ? ofRpm(lines) : ofDpkg(lines);
 		if (list.packages.isEmpty()) {
