@@ -32,7 +32,8 @@ final class FailoverReplication {
 
 	private Replica unplanned(ReplicaState state) {
 		return new Replica(state.resource().orElse("drbd" + state.minor().orElse(0)),
-				state.minor().stream().boxed().toList(), status.nodes().stream().map(NodeState::name).toList());
+				state.minor().stream().boxed().toList(), status.nodes().stream().map(NodeState::name).toList(), "off",
+				List.of());
 	}
 
 	private void judge(Replica replica) {

@@ -73,10 +73,6 @@ public record PlannedCluster(String name, String stack, String manager, long ver
 	 * @param quorum DRBD's option: {@code off}, {@code majority}, {@code all} or a number of nodes
 	 */
 	public record Replica(String name, List<Long> minors, List<String> nodes, String quorum, List<String> primitives) {
-
-		public Replica(String name, List<Long> minors, List<String> nodes) {
-			this(name, minors, nodes, "off", List.of());
-		}
 	}
 
 	/**

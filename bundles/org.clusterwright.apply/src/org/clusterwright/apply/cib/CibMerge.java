@@ -39,16 +39,7 @@ public final class CibMerge {
 	private final List<Hold> holds = new ArrayList<>();
 	private final List<Hold> lost = new ArrayList<>();
 
-	/**
-	 * All three are whole CIBs.
-	 *
-	 * @param base that of the design that was applied last. A setting that the cluster has from it is no operator's.
-	 */
-	public CibMerge(CibElement live, CibElement design, Optional<CibElement> base) {
-		this(live, design, base, new MergeRules(CibOwnership.BUILT_IN, CibOwnership.BUILT_IN,
-				MergeRules.Purpose.RESTORE, base.isPresent(), false, List.of()));
-	}
-
+	/** All three are whole CIBs. A setting that the cluster has from the base, the last design's, is no operator's. */
 	public CibMerge(CibElement live, CibElement design, Optional<CibElement> base, MergeRules rules) {
 		this.rules = rules;
 		this.live = live;

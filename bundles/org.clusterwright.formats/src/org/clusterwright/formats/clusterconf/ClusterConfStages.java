@@ -23,12 +23,6 @@ public final class ClusterConfStages {
 		public Stage {
 			lines = List.copyOf(lines);
 		}
-
-		public String text() {
-			StringBuilder text = new StringBuilder();
-			lines.forEach(l -> text.append(l.text()).append('\n'));
-			return text.toString();
-		}
 	}
 
 	private ClusterConfStages() {

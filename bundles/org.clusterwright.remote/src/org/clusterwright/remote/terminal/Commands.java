@@ -282,18 +282,9 @@ final class Commands {
 				String link = clean(rest.substring(rest.indexOf(';') + 1), Integer.MAX_VALUE);
 				screen.extra = extras.number(new Extra(link.length() > LONGEST_LINK ? "" : link, extras.get(screen.extra).underline()));
 			}
-			case "10" -> colour(10, modes.foreground, rest);
-			case "11" -> colour(11, modes.background, rest);
 			default -> {
 				// Not for a server to know or to set.
 			}
-		}
-	}
-
-	/** Editors ask so that they can choose colours that are easy to read. */
-	private void colour(int which, int rgb, String question) {
-		if (question.equals("?") && rgb >= 0) {
-			answers.add("\u001b]%d;rgb:%02x/%02x/%02x\u001b\\".formatted(which, rgb >> 16, rgb >> 8 & 0xFF, rgb & 0xFF));
 		}
 	}
 

@@ -22,10 +22,6 @@ final class Modes {
 	/** When a program said that it will be some time before the picture is whole, in nanoseconds; 0: it is. */
 	long held;
 
-	/** What the view paints with, for programs that ask; -1: nobody said. */
-	int foreground = -1;
-	int background = -1;
-
 	Modes() {
 		reset();
 	}

@@ -160,17 +160,6 @@ public final class Terminal {
 		listener.changed();
 	}
 
-	/** Says which colours the view paints with where a program chose none, as 0xRRGGBB. Editors ask for them. */
-	public void colours(int foreground, int background) {
-		lock.lock();
-		try {
-			modes.foreground = foreground & 0xFFFFFF;
-			modes.background = background & 0xFFFFFF;
-		} finally {
-			lock.unlock();
-		}
-	}
-
 	// What to send
 
 	/** What to send for a key. */

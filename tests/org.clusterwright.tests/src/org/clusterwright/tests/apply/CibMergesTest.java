@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMerge;
+import org.clusterwright.apply.cib.MergeRules;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
@@ -44,7 +46,10 @@ class CibMergesTest {
 			CibElement live = parse(seed % 2 == 0 ? wanted.xml() : wanted.xml().replace("pdu1", "pdu9"));
 			operate(live.configuration(), new Random(seed));
 			String inAwk = contents(parse(AwkMerge.run(directory, "merged", design, live.xml())));
-			assertEquals(inAwk, contents(new CibMerge(live, wanted, Optional.empty()).result()), "seed " + seed);
+			assertEquals(inAwk,
+					contents(new CibMerge(live, wanted, Optional.empty(),
+					new MergeRules(CibOwnership.BUILT_IN, CibOwnership.BUILT_IN, MergeRules.Purpose.RESTORE, false,
+					false, List.of())).result()), "seed " + seed);
 			assertNotEquals(contents(wanted), inAwk, "something is kept");
 			assertNotEquals(contents(live), inAwk, "something is dropped");
 		}
@@ -59,7 +64,10 @@ class CibMergesTest {
 		CibElement live = parse(commented.replace("<resources>",
 				"<resources><primitive id=\"old\"><!-- goes with it --></primitive>"));
 		String expected = parse(commented).configuration().xml();
-		assertEquals(expected, new CibMerge(live, wanted, Optional.empty()).result().configuration().xml());
+		assertEquals(expected,
+				new CibMerge(live, wanted, Optional.empty(),
+				new MergeRules(CibOwnership.BUILT_IN, CibOwnership.BUILT_IN, MergeRules.Purpose.RESTORE, false, false,
+				List.of())).result().configuration().xml());
 		assertEquals(expected, parse(AwkMerge.run(directory, "merged", design, live.xml())).configuration().xml());
 	}
 

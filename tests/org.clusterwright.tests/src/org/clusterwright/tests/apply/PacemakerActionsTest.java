@@ -15,12 +15,14 @@ import java.util.Optional;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.cib.CibMerge;
+import org.clusterwright.apply.cib.MergeRules;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeAll;
@@ -222,7 +224,9 @@ class PacemakerActionsTest {
 		CibElement designed = CibElement.parse(settled).orElseThrow();
 		assertEquals(List.of("node2.example.com is in maintenance mode", "db is disabled (target-role=Stopped)"),
 				new CibMerge(CibElement.parse(Files.readString(cluster.cib)).orElseThrow(), designed,
-						Optional.of(designed)).holds().stream().map(hold -> hold.sentence()).toList());
+						Optional.of(designed),
+						new MergeRules(CibOwnership.BUILT_IN, CibOwnership.BUILT_IN, MergeRules.Purpose.RESTORE, true,
+						false, List.of())).holds().stream().map(hold -> hold.sentence()).toList());
 		assertSays("is disabled as a whole", obstacles(() -> cluster.plan(Kind.ENABLE, "db_fs", "")));
 		assertSays("db is running on node1", done(Kind.ENABLE, "db", "").found());
 	}

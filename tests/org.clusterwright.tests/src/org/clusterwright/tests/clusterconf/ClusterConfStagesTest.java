@@ -22,7 +22,7 @@ class ClusterConfStagesTest {
 	@Test
 	void theyAreTheTutorials() {
 		assertEquals(List.of(1, 2, 3, 4, 5, 7, 8, 9), STAGES.stream().map(Stage::number).toList());
-		assertEquals("<?xml version=\"1.0\"?>\n<cluster name=\"an-clusterA\" config_version=\"1\"/>\n", stage(1).text());
+		assertEquals("<?xml version=\"1.0\"?>\n<cluster name=\"an-clusterA\" config_version=\"1\"/>\n", text(stage(1)));
 		assertEquals("""
 				<?xml version="1.0"?>
 				<cluster name="an-clusterA" config_version="3">
@@ -32,9 +32,9 @@ class ClusterConfStagesTest {
 				                <clusternode name="an-node02.alteeve.com" nodeid="2"/>
 				        </clusternodes>
 				</cluster>
-				""", stage(3).text());
-		assertFalse(stage(4).text().contains("<fence>"));
-		assertTrue(stage(5).text().contains("<fence>") && !stage(5).text().contains("fence_daemon"));
+				""", text(stage(3)));
+		assertFalse(text(stage(4)).contains("<fence>"));
+		assertTrue(text(stage(5)).contains("<fence>") && !text(stage(5)).contains("fence_daemon"));
 	}
 
 	@Test
@@ -46,13 +46,17 @@ class ClusterConfStagesTest {
 
 	@Test
 	void theLastIsTheWholeFileWithAnotherVersion() {
-		assertEquals(ClusterConfTest.text(Designs.tutorial()).replace("config_version=\"8\"", "config_version=\"9\""), stage(9).text());
+		assertEquals(ClusterConfTest.text(Designs.tutorial()).replace("config_version=\"8\"", "config_version=\"9\""), text(stage(9)));
 	}
 
 	@Test
 	@StartsPrograms
 	void fromTheNodesOnEachFitsTheSchema() throws Exception {
-		List<String> texts = Stream.of(3, 4, 5, 7, 8, 9).map(number -> stage(number).text()).toList();
+		List<String> texts = Stream.of(3, 4, 5, 7, 8, 9).map(number -> text(stage(number))).toList();
 		ClusterConfTest.validate(texts, List.of("schema/cluster-stable3-2011.rng", "schema/cluster-el6-assembled.rng"));
+	}
+
+	private static String text(ClusterConfStages.Stage stage) {
+		return String.join("", stage.lines().stream().map(line -> line.text() + "\n").toList());
 	}
 }

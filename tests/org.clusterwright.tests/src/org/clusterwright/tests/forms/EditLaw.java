@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.clusterwright.core.editing.edits.ClusterEdits;
-import org.clusterwright.core.editing.edits.DrbdEdits;
 import org.clusterwright.core.editing.edits.FenceEdits;
 import org.clusterwright.core.editing.edits.NetworkEdits;
 import org.clusterwright.core.editing.edits.NodeEdits;
@@ -90,7 +89,7 @@ public final class EditLaw {
 	static Map<String, Add> adds() {
 		Map<String, Add> adds = new LinkedHashMap<>();
 		adds.put("node", NodeEdits::add);
-		adds.put("DRBD resource", DrbdEdits::addResource);
+		adds.put("DRBD resource", FreeDrbd::add);
 		adds.put("volume", VolumeEdits::addVolume);
 		adds.put("service", ServiceEdits::addService);
 		adds.put("domain", ServiceEdits::addDomain);

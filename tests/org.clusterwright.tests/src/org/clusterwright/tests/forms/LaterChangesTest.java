@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.offline.Baseline;
 import org.clusterwright.apply.offline.EditPreview;
 import org.clusterwright.core.editing.edits.Decisions;
-import org.clusterwright.core.editing.edits.DrbdEdits;
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.NodeEdits;
@@ -359,7 +358,7 @@ class LaterChangesTest {
 				disk sdb size 1TB label gpt { partition 1 rest }
 				disk sdc size 1TB label gpt
 				drbd { rate 30MiB/s  resource r0 on sdb1 }
-				"""), cluster -> DrbdEdits.addResource(cluster, Optional.empty()));
+				"""), cluster -> FreeDrbd.add(cluster, Optional.empty()));
 		assertTrue(Pattern.compile("drbd \\{\n( +)rate 30MiB/s\n\\1resource r0 on sdb1\n\\1resource r1 on sdc1 \\{\n")
 				.matcher(text).find(), text);
 	}
@@ -368,7 +367,7 @@ class LaterChangesTest {
 	void theTutorialGetsAServiceWithItsOwnDisk() throws IOException {
 		GuidedEdit edit = GuidedEdit.of(Designs.LANGUAGE, Designs.tutorial(), Map.of(), (cluster, _) -> {
 			StorageEdits.addDisk(cluster, Optional.empty());
-			DrbdEdits.addResource(cluster, Optional.empty());
+			FreeDrbd.add(cluster, Optional.empty());
 			EObject drbd = ServiceEdits.addChild(Optional.of(ServiceEdits.addService(cluster, Optional.empty())),
 					"drbd");
 			Parameters.set(ServiceEdits.addChild(Optional.of(drbd), "fs"), "mountpoint", "/srv/www");

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterwright.core.editing.edits.DrbdEdits;
 import org.clusterwright.core.editing.edits.FenceEdits;
 import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.core.editing.edits.Reordering;
@@ -127,11 +126,11 @@ class PageEditsTest {
 	private void drbd() {
 		edits.put("drbd-add-resource-last", c -> {
 			addPartition(c);
-			DrbdEdits.addResource(c, Optional.empty());
+			FreeDrbd.add(c, Optional.empty());
 		});
 		edits.put("drbd-add-resource-middle", c -> {
 			addPartition(c);
-			DrbdEdits.addResource(c, Optional.of(resource(c, 0)));
+			FreeDrbd.add(c, Optional.of(resource(c, 0)));
 		});
 		edits.put("drbd-rename-resource", c -> FeatureProperty.name().write(resource(c, 0), "shared"));
 		edits.put("drbd-remove-resource", c -> Removal.remove(resource(c, 0)));
@@ -245,7 +244,6 @@ class PageEditsTest {
 			AMOUNT.write(partition(c, 7), "100% of rest");
 			StorageEdits.addPartition(at(c, Disk.class, 0));
 		});
-		assertRefused("Every partition is in use", c -> DrbdEdits.addResource(c, Optional.empty()));
 		assertRefused("Volume lv1 takes the rest of vg0", c -> VolumeEdits.addVolume(c, Optional.of(at(c, VolumeGroup.class, 0))));
 		assertRefused("Partition 1 has a fixed start at sector 2048", c -> Reordering.step(partition(c, 2), -1));
 		assertRefused("The partitions do not fit in this order", c -> {

@@ -28,10 +28,6 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 	 * the command line, {@code title} says them in plain words: "any node loses power".
 	 */
 	public record Row(String label, Cells cells, String summary, List<List<Part>> cases, String title) {
-		/** With the label as its title. */
-		public Row(String label, Cells cells, String summary, List<List<Part>> cases) {
-			this(label, cells, summary, cases, label);
-		}
 	}
 
 	/** Is told after each pair how many there are, and how many have been predicted. */
@@ -97,7 +93,7 @@ public record Matrix(List<Row> rows, List<String> gaps) {
 			Cells cells = Cells.of(prediction);
 			boolean oneNode = parts.size() > 1 && parts.getFirst().node().isPresent() && parts.getFirst().node().equals(parts.getLast().node());
 			Key key = new Key(parts.stream().map(Rows::family).toList(), oneNode, cells);
-			rows.computeIfAbsent(key, k -> new Row("", cells, prediction.summary(), new ArrayList<>())).cases().add(parts);
+			rows.computeIfAbsent(key, k -> new Row("", cells, prediction.summary(), new ArrayList<>(), "")).cases().add(parts);
 		}
 
 		private static Kind family(Part part) {

@@ -49,14 +49,8 @@ public final class DrbdEdits {
 				.orElseGet(() -> Insertions.put(cluster, MAKE.createDrbd()));
 	}
 
-	/** Adds a resource with the next name, on the first partition that nothing uses yet; with more than two nodes it is between the first two. */
-	public static DrbdResource addResource(Cluster cluster, Optional<EObject> beside) {
-		String free = new NextFree(cluster).partitions().stream().findFirst().or(() -> partitionBlankDisk(cluster))
-				.orElseThrow(() -> new RefusedEdit("Every partition is in use. A DRBD resource needs one on each of its nodes; add a disk or a partition on the Storage page first."));
-		return add(cluster, free, beside);
-	}
-
-	static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
+	/** Adds a resource with the next name; with more than two nodes it is between the first two. */
+	public static DrbdResource add(Cluster cluster, String free, Optional<EObject> beside) {
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (nodes.size() < 2) {
 			throw new RefusedEdit("A DRBD resource needs two nodes. Add another node on the Nodes & Networks page first.");
@@ -122,14 +116,8 @@ public final class DrbdEdits {
 				+ " cannot be partitioned."));
 	}
 
-	/** Gives a disk that was added for the resource its one partition. */
-	private static Optional<String> partitionBlankDisk(Cluster cluster) {
-		Statements.all(cluster, Disk.class).stream().filter(DrbdEdits::isBlank).reduce((a, b) -> b).ifPresent(StorageEdits::addPartition);
-		return new NextFree(cluster).partitions().stream().findFirst();
-	}
-
 	/** Whether a disk of all nodes has no partitions and no other use. */
-	static boolean isBlank(Disk disk) {
+	public static boolean isBlank(Disk disk) {
 		Cluster cluster = (Cluster) disk.eContainer();
 		// The first disk may be the system's, whose partitions the design does not list.
 		return (disk.getLabel() != null || disk != Statements.all(cluster, Disk.class).getFirst()) && Statements.first(disk, Partition.class).isEmpty() && UsesByValue.of(disk).isEmpty()

@@ -22,9 +22,7 @@ class AnswersTest {
 		assertEquals("^[?2004;2$y^[?2004;1$y^[?4711;0$y^[4;2$y", answer("^[?2004$p^[?2004h^[?2004$p^[?4711$p^[4$p"));
 		assertEquals("^P1$r0;1;4:3;38:5:200;48:2::1:2:3m^\\", answer("^[1;4:3;38;5;200;48:2::1:2:3m^P$qm^\\"));
 		assertEquals("^P1$r2;9r^\\^P0$r^\\^P0+r^\\", answer("^[2;9r^P$qr^\\^P$qx^\\^P+q544e^\\"));
-		assertEquals("", answer("^]11;?\u0007"), "nobody said which colours there are");
-		screens.terminal.colours(0xFFFFFF, 0x1E1F20);
-		assertEquals("^]10;rgb:ff/ff/ff^\\^]11;rgb:1e/1f/20^\\", answer("^]10;?^\\^]11;?\u0007"));
+		assertEquals("", answer("^]11;?\u0007"), "the colours are not told");
 	}
 
 	@Test

@@ -57,7 +57,6 @@ public final class HostileHost {
 				title = newTitle;
 			}
 		});
-		terminal.colours(0xFFFFFF, 0x1E1E1E);
 		frame = new Frame(terminal);
 	}
 
