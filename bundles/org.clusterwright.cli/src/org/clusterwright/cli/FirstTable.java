@@ -85,7 +85,8 @@ public final class FirstTable {
 			rows.put("(stopped)", stopped);
 		}
 		int width = rows.keySet().stream().mapToInt(String::length).max().orElse(0);
-		List<String> lines = new ArrayList<>(List.of("What Pacemaker lists, not checked yet:"));
+		List<String> lines = new ArrayList<>(List.of("What Pacemaker lists"
+				+ (report.isInMaintenance() ? " in maintenance mode" : "") + ", not checked yet:"));
 		rows.forEach((label, ids) -> lines.addAll(Paragraph.after(
 				"  " + VisibleText.of(label) + " ".repeat(width - label.length() + 2),
 				ids.isEmpty() ? "-" : VisibleText.of(String.join(", ", ids)))));

@@ -67,7 +67,7 @@ final class Prove extends Verb {
 						+ "are simulated or not provable are skipped there")
 				.flag("--json", "print one JSON object with the results and the evidence")
 				.text("The exit code is 1 if a test failed or the design has errors. It is 2 if the tests could not "
-						+ "run, or the machine was too busy to decide one. The daemons of rhcs3 cannot run here: you "
+						+ "run, or one was inconclusive. The daemons of rhcs3 cannot run here: you "
 						+ "get the prediction, and can prove the design with --stack el9.");
 	}
 
@@ -269,7 +269,8 @@ final class Prove extends Verb {
 			}
 			proof.obstacle().ifPresent(why -> streams.complain("nothing was proven, because " + why
 					+ subject.otherStack().map(stack -> "; to prove the design on a current stack, add --stack " + stack).orElse("")));
-			List<String> open = proof.with(Status.INCONCLUSIVE).stream().map(r -> r.test().number()).toList();
+			proof.unserved().forEach(streams::complain);
+			List<String> open = proof.tooBusy().stream().map(r -> r.test().number()).toList();
 			if (!open.isEmpty()) {
 				streams.complain("this machine was too busy to decide every test, which says nothing about the design; try again with --jobs 1 --only " + String.join(" ", open));
 			}

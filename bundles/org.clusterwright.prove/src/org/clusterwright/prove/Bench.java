@@ -155,7 +155,7 @@ final class Bench implements AutoCloseable {
 
 	private Recording withClients(Recording recording) throws IOException {
 		List<ClientResult> results = clients.ask(recording.after());
-		return recording.with(results, stalls.longestSince(prepared));
+		return recording.with(results, clients::isStillFaulty, stalls.longestSince(prepared));
 	}
 
 	private void begin() throws IOException {
@@ -238,7 +238,7 @@ final class Bench implements AutoCloseable {
 			logs.put(node, lab.log(node).lines().skip(logged.get(node)).toList());
 		}
 		long stall = Math.max(answers.getMax(), stalls.longestSince(prepared));
-		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall, Math.round(answers.getAverage()), List.of());
+		return new Recording(begun, ended, before, after, lab.journal().stream().filter(e -> e.millis() >= begun).toList(), logs, stall, Math.round(answers.getAverage()), List.of(), List.of());
 	}
 
 	@Override

@@ -68,6 +68,12 @@ final class Clients {
 		return results;
 	}
 
+	/** Whether a service has answered with an error before the test, and does no better now. */
+	boolean isStillFaulty(ClientResult result) {
+		return result.verdict() == Verdict.NOT_CHECKED && baseline.services().stream()
+				.anyMatch(service -> service.id().equals(result.resource()) && baseline.wasFlawed(service));
+	}
+
 	private Map<ClientService, ClientResult> await(Snapshot after) throws IOException {
 		try (Shells shells = login(after.running())) {
 			ClientCheck check = check(shells, after.running());

@@ -30,7 +30,7 @@ public final class Evidence {
 		for (Map.Entry<String, List<String>> log : recording.logs().entrySet()) {
 			FileReplacement.put(directory.resolve(log.getKey() + ".log"), log.getValue().stream().map(l -> VisibleText.of(l) + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
 		}
-		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall(), recording.answer(), recording.clients());
+		Recording rest = new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), Map.of(), recording.stall(), recording.answer(), recording.clients(), recording.faulty());
 		FileReplacement.put(directory.resolve("recording.json"), (new Gson().toJson(rest) + "\n").getBytes(StandardCharsets.UTF_8));
 	}
 }

@@ -55,6 +55,16 @@ public record Proof(String cluster, long version, String stack, List<String> war
 		return results.stream().filter(r -> r.status() == status).toList();
 	}
 
+	/** The clauses of {@link TestResult#unserved}. */
+	public List<String> unserved() {
+		return results.stream().flatMap(r -> r.unserved().stream()).distinct().toList();
+	}
+
+	/** The other inconclusive tests. */
+	public List<TestResult> tooBusy() {
+		return with(Status.INCONCLUSIVE).stream().filter(r -> r.unserved().isEmpty()).toList();
+	}
+
 	/** "10 passed, 1 failed, 5 simulated without a fault, 1 not provable here". */
 	public String tally() {
 		List<String> parts = new ArrayList<>(List.of(with(Status.PASSED).size() + " passed", with(Status.FAILED).size() + " failed"));

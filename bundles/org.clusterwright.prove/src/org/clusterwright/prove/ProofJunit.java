@@ -61,7 +61,8 @@ public final class ProofJunit {
 						result.explanation() + "\n\n" + String.join("\n", result.account().log()));
 			}
 			case INCONCLUSIVE -> new Case(name, millis, Outcome.ERROR, "inconclusive",
-					"This machine was too busy to decide the test.", result.explanation());
+					result.unserved().orElse("This machine was too busy to decide the test") + ".",
+					result.explanation());
 			case NO_FAULT, NOT_RUN -> new Case(name, millis, Outcome.SKIPPED, "",
 					result.basis().kind().label() + ", " + result.status().label() + ". " + result.basis().why(), "");
 		};

@@ -60,6 +60,8 @@ public final class ProofReport {
 		if (!failed.isEmpty()) {
 			out.verdict(false, "The design did not pass " + listed(numbers(failed)) + ".");
 			out.items(failed.stream().map(r -> "**" + plain(r.test().number()) + "** (" + plain(r.test().what()) + "): " + plain(r.faults().getFirst().text()) + ".").toList());
+		} else if (!proof.unserved().isEmpty()) {
+			out.warn("No result: " + plain(proof.unserved().getFirst()) + ".");
 		} else if (!proof.with(Status.INCONCLUSIVE).isEmpty()) {
 			out.warn("No result: the machine was too busy to decide " + listed(numbers(proof.with(Status.INCONCLUSIVE))) + ". That says nothing about the design; run them again.");
 		} else if (proof.with(Status.PASSED).isEmpty()) {

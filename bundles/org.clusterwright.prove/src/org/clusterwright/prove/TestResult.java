@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.apply.client.ClientResult;
+import org.clusterwright.core.runbook.Exercise;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.prove.trial.TestRun;
@@ -23,7 +25,7 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 		/** A simulated test went well, which proves nothing about the real thing. */
 		NO_FAULT("no fault found"),
 		FAILED("failed"),
-		/** This machine was too busy to tell. */
+		/** This machine was too busy to tell, or a service served nobody even before the test. */
 		INCONCLUSIVE("inconclusive"),
 		NOT_RUN("not run");
 
@@ -49,11 +51,23 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 		Account account = Account.of(subject, recording);
 		Basis basis = planned.after(test.exercise(), subject, account);
 		List<Fault> faults = attempts.isConclusive() ? Judge.faults(subject, test.exercise(), recording) : List.of();
-		Status status = !attempts.isConclusive() ? Status.INCONCLUSIVE : !faults.isEmpty() ? Status.FAILED : basis.kind() == Basis.Kind.REAL ? Status.PASSED : Status.NO_FAULT;
+		Status status = !attempts.isConclusive() || faults.isEmpty() && unserved(test, recording).isPresent() ? Status.INCONCLUSIVE : !faults.isEmpty() ? Status.FAILED : basis.kind() == Basis.Kind.REAL ? Status.PASSED : Status.NO_FAULT;
 		List<String> notes = new ArrayList<>(attempts.notes());
 		recording.clients().stream().filter(result -> !result.hasFailed()).forEach(result -> notes.add(result.sentence()));
+		recording.faulty().forEach(result -> notes.add(result.service() + " is faulty on " + result.node() + ": " + result.detail() + "."));
 		return new TestResult(test, basis, status, faults, account,
 				Forecast.of(subject, test.exercise(), recording.before()), attempts.recordings(), notes);
+	}
+
+	/** Why a test of the services is inconclusive however fast the machine is, as a clause. */
+	public Optional<String> unserved() {
+		return recording().filter(r -> status == Status.INCONCLUSIVE).flatMap(r -> unserved(test, r));
+	}
+
+	private static Optional<String> unserved(PlannedTest test, Recording recording) {
+		boolean isOfServices = test.exercise() instanceof Exercise.Move || test.exercise() instanceof Exercise.ColdStart || test.exercise() instanceof Exercise.Death death && death.method().isEmpty();
+		return recording.faulty().stream().filter(result -> isOfServices).findFirst().map(result -> result.service()
+				+ " answered with an error even before the test. Either it is broken, or it needs a server that a practice cluster lacks");
 	}
 
 	/** What a reader of "passed" should know besides. */
@@ -72,7 +86,11 @@ public record TestResult(PlannedTest test, Basis basis, Status status, List<Faul
 
 	/** Where the outcome is not the predicted one. */
 	public List<String> differences() {
-		return forecast.filter(f -> isDecided()).map(f -> f.differences(account, faults)).orElse(List.of());
+		if (forecast.isEmpty() || !isDecided()) {
+			return List.of();
+		}
+		return Stream.concat(forecast.get().differences(account, faults).stream(), attempts.getLast().clients().stream().filter(ClientResult::hasFailed)
+				.map(result -> "It was not predicted that " + result.service() + " would fail its clients")).toList();
 	}
 
 	/** Milliseconds by which it took longer than predicted; absent unless both times are known and the outcome is the same. */

@@ -30,6 +30,8 @@ class FirstTableTest {
 
 	@Test
 	void whatIsNotWellSaysSo() {
+		assertEquals("What Pacemaker lists in maintenance mode, not checked yet:",
+				lines(XML.replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"")).getFirst());
 		assertTrue(lines(XML.replace("failed=\"false\"", "failed=\"true\"")).get(2).contains("files (failed)"));
 		assertEquals("  node1.example.com (lost, not fenced)    -",
 				lines(XML.replaceFirst("unclean=\"false\"", "unclean=\"true\"")).get(1));

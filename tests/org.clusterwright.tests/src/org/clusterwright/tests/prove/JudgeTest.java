@@ -10,6 +10,8 @@ import java.util.Map;
 import org.clusterwright.apply.client.ClientResult;
 import org.clusterwright.apply.client.ClientResult.Verdict;
 import org.clusterwright.practice.Event;
+import org.clusterwright.prove.Attempts;
+import org.clusterwright.prove.Basis;
 import org.clusterwright.prove.Fault;
 import org.clusterwright.prove.Judge;
 import org.clusterwright.prove.Recording;
@@ -58,7 +60,7 @@ class JudgeTest {
 		Recorded quiet = Recorded.of("no-delay", "N1a");
 		Recording was = quiet.recording();
 		Snapshot unheard = new Snapshot(was.before().running(), Map.of());
-		Recording silent = new Recording(was.begun(), was.ended(), unheard, was.after(), was.journal(), was.logs(), 0, 0, List.of());
+		Recording silent = new Recording(was.begun(), was.ended(), unheard, was.after(), was.journal(), was.logs(), 0, 0, List.of(), List.of());
 		assertEquals("Pacemaker on an-node01 did not answer, so what runs there is unknown",
 				Judge.faults(quiet.subject(), quiet.test().exercise(), silent).getFirst().text());
 	}
@@ -67,6 +69,8 @@ class JudgeTest {
 	void aServiceThatRunsButAnswersNoClientFailsTheTest() throws IOException {
 		assertFails(withClient(Verdict.NO_ANSWER, "port 80 refuses connections"), Fault.Kind.SERVICE_DOWN,
 				"web has started on an-node02, but fails the client check: port 80 refuses connections");
+		assertEquals(List.of("It was not predicted that web would fail its clients"),
+				withClient(Verdict.NO_ANSWER, "port 80 refuses connections").result().differences());
 		TestResult answered = withClient(Verdict.ANSWERS, "HTTP 200").result();
 		assertEquals(Status.PASSED, answered.status());
 		assertEquals(List.of("web answers on an-node02: HTTP 200."), answered.notes());
@@ -74,10 +78,21 @@ class JudgeTest {
 				withClient(Verdict.NOT_CHECKED, "it has no port").result().notes());
 	}
 
+	@Test
+	void aServiceThatWasFaultyAllAlongPassesNoTestOfServices() throws IOException {
+		Recorded asked = withClient(Verdict.NOT_CHECKED, "HTTP status 502, as before").as("S1");
+		Attempts attempts = new Attempts(asked.subject(), asked.test().exercise());
+		attempts.add(asked.recording().with(asked.recording().clients(), _ -> true, 0));
+		TestResult result = TestResult.of(asked.subject(), asked.test(), Basis.of(asked.test().exercise(), asked.subject()), attempts);
+		assertEquals(Status.INCONCLUSIVE, result.status());
+		assertTrue(result.unserved().orElseThrow().startsWith("web answered with an error even before the test"));
+		assertEquals(List.of("web is faulty on an-node02: HTTP status 502, as before."), result.notes());
+	}
+
 	private static Recorded withClient(Verdict verdict, String detail) throws IOException {
 		Recorded fenced = Recorded.of("no-delay", "F1");
 		ClientResult result = new ClientResult("web", "web", "an-node01", "an-node02", verdict, -1, false, detail);
-		return new Recorded(fenced.subject(), fenced.test(), fenced.recording().with(List.of(result), 0));
+		return new Recorded(fenced.subject(), fenced.test(), fenced.recording().with(List.of(result), _ -> false, 0));
 	}
 
 	@Test

@@ -59,11 +59,11 @@ record Recorded(Subject subject, PlannedTest test, Recording recording) {
 	}
 
 	Recorded answeringIn(long millis) {
-		return new Recorded(subject, test, new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), recording.logs(), 0, millis, List.of()));
+		return new Recorded(subject, test, new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), recording.journal(), recording.logs(), 0, millis, List.of(), List.of()));
 	}
 
 	private Recorded with(List<Event> journal, Map<String, List<String>> logs, long stall) {
-		return new Recorded(subject, test, new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), journal, logs, stall, 0, List.of()));
+		return new Recorded(subject, test, new Recording(recording.begun(), recording.ended(), recording.before(), recording.after(), journal, logs, stall, 0, List.of(), List.of()));
 	}
 
 	/** With every attempt going like this one. */
