@@ -65,7 +65,7 @@ final class TreeSearch {
 		return path.equals(Cib.PATH) || path.equals(CorosyncConf.PATH);
 	}
 
-	/** Edits the owners. Returns whether that has left something for a patch. */
+	/** Edits the owners. Returns whether that has left a resource's parameter, which only a patch could set. */
 	boolean editOwners(String typed) {
 		ParsedConfig parsed = isCib ? CibParser.parse(typed) : CorosyncParser.parse(typed);
 		if (!parsed.errors().isEmpty()) {
@@ -84,7 +84,7 @@ final class TreeSearch {
 					: CorosyncOwners.of(cluster(design), own, wanted)).stream()
 					.sorted(Comparator.comparing(edit -> !edit.hasConsequences())).anyMatch(this::take);
 		}
-		return !open.isEmpty();
+		return open.stream().anyMatch(key -> key.contains("/instance_attributes"));
 	}
 
 	/** Empty if the text could not be read, or the design does not come to mean the same. It may have errors. */
