@@ -1,15 +1,15 @@
 package org.clusterwright.status;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.text.AdvisedCommand;
+import org.clusterwright.model.text.Identified;
 
 /** What can be said of a running cluster: in a few words, what it means, and what to do. {@code {name}} stands for a word. */
-public enum Concern {
+public enum Concern implements Identified {
 	// --- clients ---
 	UNSERVED(Severity.ERROR, "{service} does not answer clients on {node}, although the cluster lists it as running",
 			"Found there: {words}.",
@@ -349,10 +349,6 @@ public enum Concern {
 		this.look = look;
 	}
 
-	/** For machines: {@code split-brain}. */
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 
 	/** To stand in a picture beside the thing that it is about; empty where colour says it all. */
 	public String word() {

@@ -2,15 +2,15 @@ package org.clusterwright.status;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
+import org.clusterwright.model.text.Identified;
 import org.clusterwright.model.text.VisibleText;
 import org.clusterwright.status.FailoverOutlook.Reason;
 import org.clusterwright.status.FailoverOutlook.Reply;
 
 /** Why services would not come back after a node's death, or why nobody can say. {@code {name}} stands for a word. */
-public enum FailoverObstacle {
+public enum FailoverObstacle implements Identified {
 	// --- the whole cluster ---
 	NOT_RUNNING(Reply.NO, "The cluster's resource manager runs on no node.",
 			"Read the nodes' logs, then start the cluster software."),
@@ -143,10 +143,6 @@ public enum FailoverObstacle {
 		this.look = look;
 	}
 
-	/** For machines: {@code fail-count}. */
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 
 	public Reply reply() {
 		return reply;

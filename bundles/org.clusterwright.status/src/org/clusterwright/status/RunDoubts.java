@@ -56,8 +56,9 @@ final class RunDoubts {
 		for (CrmMon.Instance one : report.instances()) {
 			for (String uname : one.isFenceDevice() ? List.<String>of() : one.nodes()) {
 				String node = status.design().called(uname);
-				Optional.ofNullable(whyByNode.get(node)).or(() -> maintenance(report, uname)).or(() -> changing(one))
-						.or(() -> dead(one, node)).or(() -> cib.flatMap(graph -> unmonitored(graph, one.id())))
+				Optional.ofNullable(whyByNode.get(node)).or(() -> changing(one)).or(() -> dead(one, node))
+						.or(() -> maintenance(report, uname))
+						.or(() -> cib.flatMap(graph -> unmonitored(graph, one.id())))
 						.ifPresent(why -> doubts.add(new RunDoubt(names.getOrDefault(one.top(), one.top()),
 								Set.copyOf(List.of(one.top(), one.id())), node, why)));
 			}

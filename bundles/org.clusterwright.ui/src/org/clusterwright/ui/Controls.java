@@ -1,22 +1,15 @@
 package org.clusterwright.ui;
 
 import org.eclipse.jface.layout.GridDataFactory;
-
 import org.eclipse.swt.SWT;
-
-import org.eclipse.swt.widgets.MenuItem;
-
-import org.eclipse.swt.widgets.Menu;
-
-import org.eclipse.swt.widgets.Label;
-
-import org.eclipse.swt.widgets.Composite;
-
-import org.eclipse.swt.widgets.Button;
-
 import org.eclipse.swt.graphics.Color;
 import org.eclipse.swt.layout.GridData;
+import org.eclipse.swt.widgets.Button;
+import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Control;
+import org.eclipse.swt.widgets.Label;
+import org.eclipse.swt.widgets.Menu;
+import org.eclipse.swt.widgets.MenuItem;
 
 /** What SWT leaves to its callers. */
 public final class Controls {

@@ -1,6 +1,6 @@
 package org.clusterwright.apply.client;
 
-import java.util.Locale;
+import org.clusterwright.model.text.Identified;
 
 import com.google.gson.JsonObject;
 
@@ -16,13 +16,9 @@ import com.google.gson.JsonObject;
  */
 public record ClientResult(String service, String resource, String from, String node, Verdict verdict,
 		double outageSeconds, boolean isUpperBound, String detail) {
-	public enum Verdict {
+	public enum Verdict implements Identified {
 		ANSWERS, NOT_CHECKED, NO_ANSWER, DIED, NOT_STARTED;
 
-		/** As in JSON. */
-		public String id() {
-			return name().toLowerCase(Locale.ROOT).replace('_', '-');
-		}
 	}
 
 	public boolean hasFailed() {

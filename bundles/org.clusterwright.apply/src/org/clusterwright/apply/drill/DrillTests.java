@@ -3,7 +3,6 @@ package org.clusterwright.apply.drill;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -20,15 +19,13 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.failure.Fate;
 import org.clusterwright.model.failure.WhatIf;
+import org.clusterwright.model.text.Identified;
 
 /** The rows of a drill's report, which its three forms share. */
 record DrillTests(Design design, DrillRecord record) {
-	enum Status {
+	enum Status implements Identified {
 		PASSED, FAILED, NOT_CHECKED, NOT_TRIED;
 
-		String id() {
-			return name().toLowerCase(Locale.ROOT).replace('_', '-');
-		}
 
 		String label() {
 			return id().replace('-', ' ');

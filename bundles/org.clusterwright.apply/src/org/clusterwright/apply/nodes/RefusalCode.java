@@ -1,9 +1,9 @@
 package org.clusterwright.apply.nodes;
 
-import java.util.Locale;
+import org.clusterwright.model.text.Identified;
 
 /** Why work is refused, for programs. docs/reference/refusals.md explains each. */
-public enum RefusalCode {
+public enum RefusalCode implements Identified {
 	UNSEEN,
 	UNREACHABLE,
 	WRONG_MACHINE,
@@ -34,8 +34,4 @@ public enum RefusalCode {
 	UNSUPPORTED,
 	FAILED;
 
-	/** As in JSON. */
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 }

@@ -1,7 +1,8 @@
 package org.clusterwright.apply.step;
 
 import java.util.List;
-import java.util.Locale;
+
+import org.clusterwright.model.text.Identified;
 
 /**
  * What a colleague needs to know of a plan beside its steps. It holds no passwords.
@@ -21,7 +22,7 @@ public record Review(List<String> changes, List<Undone> undone, boolean isProtec
 	 * @param changes those of the plan that undo it
 	 */
 	public record Undone(Kind kind, String what, String who, String when, List<String> changes) {
-		public enum Kind {
+		public enum Kind implements Identified {
 			/** A hand edit of the CIB. Who and when are those of its last write. */
 			CIB,
 			FILE,
@@ -33,10 +34,6 @@ public record Review(List<String> changes, List<Undone> undone, boolean isProtec
 			/** The CIB is newer than an imported design, and nothing says in what. */
 			UNKNOWN;
 
-			/** As in JSON. */
-			public String id() {
-				return name().toLowerCase(Locale.ROOT).replace('_', '-');
-			}
 		}
 
 		/** Without its changes, and without a period. */

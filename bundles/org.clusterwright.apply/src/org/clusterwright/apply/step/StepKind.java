@@ -1,9 +1,9 @@
 package org.clusterwright.apply.step;
 
-import java.util.Locale;
+import org.clusterwright.model.text.Identified;
 
 /** What a step is about. Programs go by this, and never by a step's title. */
-public enum StepKind {
+public enum StepKind implements Identified {
 	/** Changes nothing. */
 	CHECK,
 	PACKAGES,
@@ -31,8 +31,4 @@ public enum StepKind {
 	/** An operator's action, such as a move. */
 	ACTION;
 
-	/** As in JSON. */
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 }

@@ -56,8 +56,7 @@ final class DerivedSizes {
 	}
 
 	static Stream<PlannedDisk> disks(EffectiveCluster cluster) {
-		Stream<StorageLayout> own = cluster.nodes().stream().filter(cluster.partitions()::isOwn).map(cluster.partitions()::of);
-		return Stream.concat(Stream.of(cluster.partitions().common()), own).flatMap(StorageLayout::partitioned);
+		return cluster.partitions().layouts().flatMap(StorageLayout::partitioned);
 	}
 
 	/** Those that are written at the disk itself, not the ones that a node's own disk has from the cluster's. */

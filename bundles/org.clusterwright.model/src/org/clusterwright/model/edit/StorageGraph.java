@@ -43,8 +43,7 @@ public final class StorageGraph {
 
 	private StorageGraph(EffectiveCluster cluster) {
 		this.cluster = cluster;
-		layouts = Stream.concat(Stream.of(cluster.partitions().common()),
-				cluster.nodes().stream().filter(cluster.partitions()::isOwn).map(cluster.partitions()::of)).toList();
+		layouts = cluster.partitions().layouts().toList();
 		layouts.stream().flatMap(layout -> layout.arrays().stream())
 				.forEach(array -> array.members().forEach(member -> addDevice(array.design(), member.value())));
 		for (ReplicatedResource resource : cluster.replication().resources()) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Disk;
@@ -45,6 +46,11 @@ public final class Partitions {
 	/** The layout of a node that says nothing of its own. */
 	public StorageLayout common() {
 		return common;
+	}
+
+	/** The common layout, and those of the nodes that have their own. */
+	public Stream<StorageLayout> layouts() {
+		return Stream.concat(Stream.of(common), cluster.nodes().stream().filter(this::isOwn).map(this::of));
 	}
 
 	public StorageLayout of(EffectiveNode node) {

@@ -1,7 +1,6 @@
 package org.clusterwright.model.findings;
 
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,8 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.text.Identified;
+
 /** The stable codes of all findings, with their usual severity. A code is never renamed and never reused. */
-public enum Code {
+public enum Code implements Identified {
 	// the text itself
 	SYNTAX(Severity.ERROR),
 	UNREADABLE_VALUE(Severity.ERROR),
@@ -660,10 +661,6 @@ public enum Code {
 		this.harm = harm;
 	}
 
-	/** As users see and suppress it: {@code two-node-votes}. */
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 
 	public Severity severity() {
 		return severity;

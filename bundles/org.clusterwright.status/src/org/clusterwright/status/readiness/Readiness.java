@@ -7,15 +7,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.clusterwright.model.text.Identified;
+
 /** Whether a node could start a resource, or would come back from a reboot. */
 public record Readiness(List<Remark> remarks) {
 	/** The worst comes first. */
-	public enum State {
+	public enum State implements Identified {
 		NOT_READY, NOT_CHECKED, READY;
 
-		public String id() {
-			return name().toLowerCase(Locale.ROOT).replace('_', '-');
-		}
 	}
 
 	/** Why an answer is "not checked". The worst comes first. */

@@ -3,7 +3,6 @@ package org.clusterwright.ui.design;
 import java.util.List;
 
 import org.clusterwright.model.text.DataLines;
-
 import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.wiring.BundleWiring;
 

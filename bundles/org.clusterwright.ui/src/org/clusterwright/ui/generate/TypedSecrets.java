@@ -11,10 +11,8 @@ import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.ui.AreaDialog;
 import org.clusterwright.ui.Messages;
 import org.eclipse.jface.layout.GridDataFactory;
-import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.osgi.util.NLS;
 import org.eclipse.swt.SWT;
-import org.eclipse.swt.custom.ScrolledComposite;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Label;
@@ -22,8 +20,6 @@ import org.eclipse.swt.widgets.Text;
 
 /** A button for typing the passwords of a design instead of reading them from a file. They last only as long as the dialog that has the button. */
 public final class TypedSecrets {
-	private static final int VISIBLE_ROWS = 6;
-
 	private final Set<String> names = new TreeSet<>();
 	private final Map<String, String> values = new HashMap<>();
 	private final Button button;
@@ -56,25 +52,7 @@ public final class TypedSecrets {
 		protected void fill(Composite area) {
 			setTitle(Messages.passwords_title);
 			setMessage(Messages.passwords_message);
-			ScrolledComposite scroll = new ScrolledComposite(area, SWT.V_SCROLL);
-			Composite rows = new Composite(scroll, SWT.NONE);
-			GridLayoutFactory.fillDefaults().numColumns(2).applyTo(rows);
-			for (String name : names) {
-				new Label(rows, SWT.NONE).setText(name + ":");
-				Text field = new Text(rows, SWT.BORDER | SWT.PASSWORD);
-				field.setText(values.getOrDefault(name, ""));
-				field.setData("org.clusterwright.id", "passwords.value." + name);
-				GridDataFactory.fillDefaults().grab(true, false).applyTo(field);
-				fields.put(name, field);
-			}
-			rows.pack();
-			scroll.setContent(rows);
-			scroll.setExpandHorizontal(true);
-			scroll.setShowFocusedControl(true);
-			GridDataFactory.fillDefaults().grab(true, true).hint(SWT.DEFAULT, rows.getSize().y * Math.min(VISIBLE_ROWS, names.size()) / names.size()).applyTo(scroll);
-			Button show = new Button(area, SWT.CHECK);
-			show.setText(Messages.passwords_show);
-			show.addListener(SWT.Selection, e -> fields.values().forEach(field -> field.setEchoChar(show.getSelection() ? '\0' : '\u25cf')));
+			fields.putAll(SecretFields.add(area, "passwords.value.", names, values));
 		}
 
 		@Override

@@ -38,17 +38,13 @@ public final class StorageFacts {
 		return Stream.concat(common, own).toList();
 	}
 
-	private static Stream<StorageLayout> layouts(EffectiveCluster cluster) {
-		return Stream.concat(Stream.of(cluster.partitions().common()), cluster.nodes().stream().filter(cluster.partitions()::isOwn).map(cluster.partitions()::of));
-	}
-
 	/** A disk or array with its partitions placed. */
 	public static Optional<PlannedDisk> planned(EffectiveCluster cluster, EObject design) {
-		return layouts(cluster).flatMap(StorageLayout::partitioned).filter(d -> d.design() == design).findFirst();
+		return cluster.partitions().layouts().flatMap(StorageLayout::partitioned).filter(d -> d.design() == design).findFirst();
 	}
 
 	private static Optional<PlannedArray> array(EffectiveCluster cluster, EObject design) {
-		return layouts(cluster).flatMap(l -> l.arrays().stream()).filter(a -> a.design() == design).findFirst();
+		return cluster.partitions().layouts().flatMap(l -> l.arrays().stream()).filter(a -> a.design() == design).findFirst();
 	}
 
 	/** Which nodes have a disk: "all nodes", "all nodes but an-node02", or the one that it is said of. */
@@ -135,7 +131,7 @@ public final class StorageFacts {
 				.map(r -> "DRBD " + r.name().value());
 		Stream<String> groups = cluster.volumes().groups().stream().filter(g -> g.physicalVolumes().stream().anyMatch(p -> p.device().value().equals(device)))
 				.map(g -> "group " + g.name().value());
-		Stream<String> arrays = layouts(cluster).flatMap(l -> l.arrays().stream()).filter(a -> a.members().stream().anyMatch(m -> m.value().equals(device))).map(a -> "array " + a.name());
+		Stream<String> arrays = cluster.partitions().layouts().flatMap(l -> l.arrays().stream()).filter(a -> a.members().stream().anyMatch(m -> m.value().equals(device))).map(a -> "array " + a.name());
 		Stream<String> mounts = ServiceFileSystem.all(cluster).stream().filter(f -> f.device().value().equals(device)).map(f -> f.mountPoint().value());
 		Stream<String> fencing = cluster.fencing().devices().stream()
 				.filter(d -> d.parameters().stream().anyMatch(p -> d.agent().value().equals("fence_sbd") && List.of(p.value().value().split(" *, *")).contains(device))).map(d -> "SBD");

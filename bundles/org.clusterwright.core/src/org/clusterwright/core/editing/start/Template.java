@@ -1,16 +1,12 @@
 package org.clusterwright.core.editing.start;
 
-import java.util.Locale;
-
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.text.Identified;
 
 /** The kinds of cluster that a new design can start as. DRBD_QUORUM and QNETD are about quorum, and run the workload of one of the others. */
-public enum Template {
+public enum Template implements Identified {
 	GUESTS, GFS2, NFS, POSTGRESQL, MARIADB, APACHE, CUSTOM, HAPROXY, ISCSI, DRBD_QUORUM, QNETD, SERVICE;
 
-	public String id() {
-		return name().toLowerCase(Locale.ROOT).replace('_', '-');
-	}
 
 	public String label() {
 		return QuestionTexts.text("choice." + id());

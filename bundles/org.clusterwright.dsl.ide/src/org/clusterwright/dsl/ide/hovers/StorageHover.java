@@ -21,12 +21,8 @@ final class StorageHover {
 	private StorageHover() {
 	}
 
-	private static Stream<StorageLayout> layouts(EffectiveCluster cluster) {
-		return Stream.concat(Stream.of(cluster.partitions().common()), cluster.nodes().stream().filter(cluster.partitions()::isOwn).map(cluster.partitions()::of));
-	}
-
 	private static Optional<PlannedDisk> planned(EObject design, EffectiveCluster cluster) {
-		return layouts(cluster).flatMap(StorageLayout::partitioned).filter(d -> d.design() == design).findFirst();
+		return cluster.partitions().layouts().flatMap(StorageLayout::partitioned).filter(d -> d.design() == design).findFirst();
 	}
 
 	static String disk(Disk design, EffectiveCluster cluster, HoverCardBuilder facts) {
@@ -53,7 +49,7 @@ final class StorageHover {
 	}
 
 	static String array(RaidArray design, EffectiveCluster cluster, HoverCardBuilder facts) {
-		layouts(cluster).flatMap(l -> l.arrays().stream()).filter(a -> a.design() == design).findFirst().ifPresent(array -> {
+		cluster.partitions().layouts().flatMap(l -> l.arrays().stream()).filter(a -> a.design() == design).findFirst().ifPresent(array -> {
 			facts.add("Device", array.device()).add("Level", array.level()).add("Members", array.members().stream().map(Effective::value).collect(Collectors.joining(", ")));
 			facts.add("Spares", array.spares()).add("Metadata", array.metadata()).add("Bitmap", array.bitmap());
 			array.use().ifPresent(u -> facts.add("Used for", u, "created by the installer"));

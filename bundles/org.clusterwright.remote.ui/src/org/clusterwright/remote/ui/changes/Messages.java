@@ -135,7 +135,6 @@ public final class Messages extends NLS {
 	public static String secretsMissingTitle;
 	public static String secretsNew;
 	public static String secretsNewTitle;
-	public static String secretsShow;
 	public static String secretsTitle;
 	public static String stateCanceled;
 	public static String stateDone;

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.clusterwright.apply.desk.DesktopAdvice;
-import org.clusterwright.ui.Controls;
 
+import org.clusterwright.apply.desk.DesktopAdvice;
 import org.clusterwright.remote.ui.changes.Widgets;
 import org.clusterwright.remote.ui.resources.Cure;
 import org.clusterwright.status.AdvisedAction;
+import org.clusterwright.ui.Controls;
 import org.eclipse.jface.layout.GridDataFactory;
 import org.eclipse.jface.layout.GridLayoutFactory;
 import org.eclipse.swt.SWT;
