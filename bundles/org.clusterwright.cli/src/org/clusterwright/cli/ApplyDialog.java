@@ -138,7 +138,12 @@ final class ApplyDialog implements ApplyProgress {
 		session.json().add("entry", new Gson().toJsonTree(entry));
 		session.addClients(outcome.clients());
 		outcome.warnings().forEach(call::warn);
-		if (outcome.failure().isPresent()) {
+		if (outcome.isHandedOver()) {
+			call.print("");
+			call.print(outcome.failure().orElseThrow());
+			session.addRefusals(Map.of(outcome.failure().get(), RefusalCode.HAND_OVER));
+			return Verb.INCOMPLETE;
+		} else if (outcome.failure().isPresent()) {
 			call.complain(outcome.failure().get() + "\n" + entry.stepsDone() + " of " + steps + " steps are done."
 					+ (!outcome.isResumable() ? "" : entry.rollback() > 0 ? " Run rollback again to do the rest."
 							: " Run apply again to do the rest, or rollback to undo them."));
@@ -180,7 +185,7 @@ final class ApplyDialog implements ApplyProgress {
 				.with(ChangeSession::addClientOptions)
 				.with(ChangeSession::addPlanningOptions)
 				.text("Exit codes: 0 done, or nothing to do; 3 applied, but a restart is pending; 1 refused or "
-						+ "failed; 2 usage or I/O error.")
+						+ "failed; 2 usage or I/O error; 4 run it again after this machine's reboot.")
 				.with(ChangeSession::addLoginOptions);
 	}
 }

@@ -103,7 +103,7 @@ final class OperateCommand extends Verb {
 				.with(ChangeSession::addClientOptions)
 				.flag("--json", "print one JSON object; the log goes to standard error")
 				.text("Exit codes: 0 done, or nothing to do; 1 refused or failed; 2 usage or I/O error; 4 a drill is "
-						+ "incomplete.")
+						+ "incomplete, or the job has to be run again after this machine's reboot.")
 				.with(ChangeSession::addLoginOptions);
 	}
 
@@ -254,7 +254,10 @@ final class OperateCommand extends Verb {
 				return report.outcome() == DrillOutcome.INCOMPLETE ? INCOMPLETE : REFUSED;
 			}
 		}
-		return result.isOk() ? OK : REFUSED;
+		if (result.isOk()) {
+			return OK;
+		}
+		return result.code() == RefusalCode.HAND_OVER ? INCOMPLETE : REFUSED;
 	}
 
 	private static void confirm(ChangeSession session, ActionPlan plan) throws Refusal {

@@ -13,11 +13,13 @@ import org.clusterwright.apply.PlanJson;
 import org.clusterwright.apply.cib.ResourceChange;
 import org.clusterwright.apply.drill.DrillOutcome;
 import org.clusterwright.apply.drill.DrillReport;
+import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.operate.ActionPlan;
 import org.clusterwright.apply.operate.ActionResult;
 import org.clusterwright.apply.operate.ResourceList;
 import org.clusterwright.apply.operate.ResourceList.Mark;
 import org.clusterwright.apply.operate.ResourceRow;
+import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.core.document.JsonArrays;
 import org.clusterwright.status.PlannedCluster;
 
@@ -96,6 +98,14 @@ final class OperatePrinter {
 	}
 
 	void result(ActionResult result) {
+		if (!result.isOk() && result.code() == RefusalCode.HAND_OVER) {
+			json.addProperty("outcome", JournalEntry.UNFINISHED);
+			session.addClients(result.clients());
+			session.addRefusals(Map.of(result.problems().getFirst(), result.code()));
+			session.call().print("");
+			session.call().print(result.problems().getFirst());
+			return;
+		}
 		json.addProperty("outcome", result.isOk() ? "done" : "failed");
 		json.add("found", tree(result.found()));
 		result.after().ifPresent(this::addList);

@@ -14,7 +14,7 @@ abstract class Verb {
 	static final int REFUSED = 1;
 	/** The cluster differs from the design. */
 	static final int CHANGES = 3;
-	/** A drill could not make all of its tests. */
+	/** A drill could not make all of its tests, or the work goes on in another run. */
 	static final int INCOMPLETE = 4;
 
 	private final String name;

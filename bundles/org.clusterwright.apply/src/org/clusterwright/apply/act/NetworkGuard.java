@@ -9,6 +9,7 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
+import org.clusterwright.apply.step.OwnMachine;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
@@ -19,6 +20,8 @@ import org.clusterwright.model.values.Address;
 /** Makes a node undo a change to its network by itself, unless a new connection confirms it. */
 public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> files) {
 	private static final Duration REVERT_AFTER = Duration.ofMinutes(10);
+	/** While this program's own node reboots, nothing confirms until a person has logged in and run it again. */
+	private static final Duration REVERT_AFTER_HAND_OVER = Duration.ofHours(2);
 	private static final String UNIT = "clusterwright-revert.service";
 	private static final String UNIT_FILE = "/etc/systemd/system/" + UNIT;
 	private static final String WANTED = "/etc/systemd/system/sysinit.target.wants/" + UNIT;
@@ -53,10 +56,11 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 		if (nodes.isEmpty()) {
 			return;
 		}
+		Duration patience = new OwnMachine(draft).among(nodes).isPresent() ? REVERT_AFTER_HAND_OVER : REVERT_AFTER;
 		step.note(draft.isOffline()
 				? "Have the console ready. If the node is unreachable afterwards, run rollback.sh there."
 				: "Unless it is reached again, and reaches what it did before, the node restores its old files and "
-				+ "reboots " + REVERT_AFTER.toMinutes() + " minutes after it has booted.");
+				+ "reboots " + patience.toMinutes() + " minutes after it has booted.");
 		if (!draft.isOffline()) {
 			// From here on, the node reboots by itself.
 			step.add(new NewLogin(nodes));
@@ -65,7 +69,7 @@ public record NetworkGuard(Draft draft, List<String> nodes, List<FileChange> fil
 			List<String> paths = files.stream().filter(file -> file.node().equals(node)
 					&& file.kind() == FileKind.NETWORK)
 					.map(FileChange::path).toList();
-			String script = "state=" + Scripts.STATE + " seconds=" + REVERT_AFTER.toSeconds() + "\nunit='" + UNIT_FILE
+			String script = "state=" + Scripts.STATE + " seconds=" + patience.toSeconds() + "\nunit='" + UNIT_FILE
 					+ " " + WANTED + "'\nset -- " + Scripts.words(paths) + "\n" + DataLines.text(NetworkGuard.class,
 					"revert.sh");
 			String unit = "[Unit]\nDescription=Undo a network change that was not confirmed\nDefaultDependencies=no\n"

@@ -11,21 +11,34 @@ import org.clusterwright.apply.guard.Guards;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.HandOver;
 import org.clusterwright.apply.step.LongWait;
 import org.clusterwright.apply.step.NodeScript;
+import org.clusterwright.apply.step.OwnMachine;
 import org.clusterwright.apply.step.Risk;
+import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.effective.Packaging;
+import org.clusterwright.model.text.WordList;
 
-/** Reboots nodes, and waits until they answer over a new connection. */
+/**
+ * Reboots nodes, and waits until they answer over a new connection. Each node records what it reboots for, so that work
+ * which is resumed does not reboot it again.
+ */
 public final class Reboot implements Action {
+	/** The purpose of a reboot that puts a member's pending files into effect. */
+	public static final String FOR_FILES = "files";
+
+	private static final String RECORD = Scripts.STATE + "/reboot";
 	private static final String COMMAND = "systemctl --no-block reboot";
 	private static final Duration PATIENCE = Duration.ofMinutes(30);
 	private static final Duration ANSWER = Duration.ofMinutes(1);
@@ -33,13 +46,32 @@ public final class Reboot implements Action {
 	private static final String NOT_YET = "/run/clusterwright-apply-reboot";
 
 	private final List<String> nodes;
+	private final Optional<String> purpose;
 
-	private Reboot(List<String> nodes) {
+	private Reboot(List<String> nodes, Optional<String> purpose) {
 		this.nodes = nodes;
+		this.purpose = purpose;
+	}
+
+	/** The purpose of a reboot in the job with this number. */
+	public static String forJob(int number) {
+		return "job-" + number;
+	}
+
+	/** Whether the node has booted since it recorded this purpose. */
+	public static boolean hasHappened(SurveyedNode node, String purpose) {
+		return node.fact("rebooted").equals(purpose);
+	}
+
+	/** Goes before whatever an earlier reboot has not put into effect. */
+	public static void forget(StepBuilder step, List<String> nodes) {
+		if (!nodes.isEmpty()) {
+			step.add(new ShellActions.Quiet(Risk.NONE, nodes, "rm -f " + RECORD));
+		}
 	}
 
 	/** For nodes that have just got files which are read at boot. */
-	public static void addForFiles(Draft draft, StepBuilder step, List<String> nodes) {
+	public static void addForFiles(Draft draft, StepBuilder step, List<String> nodes, Optional<String> purpose) {
 		if (nodes.isEmpty()) {
 			return;
 		}
@@ -47,10 +79,11 @@ public final class Reboot implements Action {
 			// The NICs get their names in the initramfs.
 			step.run(Risk.NONE, nodes, "update-initramfs -u");
 		}
-		add(draft, step, nodes);
+		add(draft, step, nodes, purpose);
 	}
 
-	public static void add(Draft draft, StepBuilder step, List<String> nodes) {
+	/** @param purpose empty if the planner does not ask {@link #hasHappened}, and so cannot reboot its own machine */
+	public static void add(Draft draft, StepBuilder step, List<String> nodes, Optional<String> purpose) {
 		List<String> members = nodes.stream().filter(draft.members()::contains).toList();
 		if (!draft.isOffline() && !members.isEmpty()) {
 			step.requires(Guards.clusterIsStopped(members));
@@ -59,7 +92,27 @@ public final class Reboot implements Action {
 					.forEach(node -> step.requires(Guards.copiesRemain(draft, node.name())));
 			addKernelCheck(draft, step, members);
 		}
-		step.add(new Reboot(nodes)).reboots(nodes);
+		Reboot reboot = new Reboot(nodes, purpose);
+		Optional<String> own = new OwnMachine(draft).among(nodes);
+		if (own.isPresent() && purpose.isPresent()) {
+			draft.note("Clusterwright runs on " + own.get() + ", so it stops for that node's reboot. You then run it "
+					+ "again.");
+			step.add(new DeferredReboot(reboot)).add(new HandOver(handOver(nodes, own.get())));
+		} else {
+			step.add(reboot);
+		}
+		step.reboots(nodes);
+	}
+
+	private static String handOver(List<String> nodes, String own) {
+		return WordList.of(nodes) + (nodes.size() == 1 ? " reboots in a moment. When it is back"
+				: " reboot in a moment. When they are back") + ", run the same command again on " + own + ".";
+	}
+
+	/** /run is written first, or the record would tell of a reboot that is still to come. */
+	void record(Site site, String node) throws IOException {
+		site.run(node, ": > " + NOT_YET + "; sync"
+				+ purpose.map(word -> "\necho " + word + " > " + RECORD + "; sync").orElse(""));
 	}
 
 	static void addKernelCheck(Draft draft, StepBuilder step, List<String> nodes) {
@@ -94,7 +147,7 @@ public final class Reboot implements Action {
 		new NewLogin(nodes).perform(site);
 		Shells.inParallel(nodes, node -> {
 			site.log(node + ": rebooting");
-			site.run(node, ": > " + NOT_YET + "; sync");
+			record(site, node);
 			// It may end the connection before it answers.
 			attempt(site, node, COMMAND);
 			long deadline = site.nanoTime() + PATIENCE.toNanos();

@@ -71,7 +71,7 @@ public record TrialRestart(PredictedCluster forecast, String name) {
 			emptying.add(whenEmpty);
 			StepBuilder reboot = draft.step(StepKind.REBOOT, "Reboot " + name)
 					.note("It is not fenced, because " + whyNotFenced().get() + ".");
-			Reboot.add(draft, reboot, node);
+			Reboot.add(draft, reboot, node, Optional.empty());
 			return reboot;
 		}
 		Precondition isEmpty = Guards.nodesAreEmpty(List.of(uname));

@@ -30,7 +30,9 @@ import org.clusterwright.apply.plan.NodeOutages;
 import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.HandOver;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.OwnMachine;
 import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
@@ -80,8 +82,15 @@ final class Drill {
 		begin();
 		FenceSteps fencing = new FenceSteps(draft, job.cib);
 		addLeftovers(fencing);
+		Optional<String> own = new OwnMachine(draft).among(unrestarted);
 		for (String node : List.copyOf(unrestarted)) {
-			addRestart(node, fencing);
+			if (!own.equals(Optional.of(node))) {
+				addRestart(node, fencing);
+			}
+		}
+		if (own.isPresent()) {
+			addHandOver(own.get());
+			return;
 		}
 		for (ClientService service : movable()) {
 			addMoves(service);
@@ -91,6 +100,16 @@ final class Drill {
 			addSwitch(switched.get());
 		}
 		job.addFinalCheck();
+	}
+
+	/** Nobody could watch the fencing of the node that this program runs on, so another node has the second half. */
+	private void addHandOver(String own) throws IOException {
+		String next = draft.nodes().stream().filter(node -> !node.equals(own)).findFirst().orElseThrow();
+		draft.note("Clusterwright runs on " + own + ", so this is the first half of the drill. You then run it on "
+				+ next + ", which fences " + own + " and does the rest.");
+		job.addFinalCheck();
+		draft.step(StepKind.CHECK, "Hand over to " + next).add(new HandOver("The first half of the drill is done. Now "
+				+ "run the same command on " + next + "."));
 	}
 
 	private void check() throws IOException {

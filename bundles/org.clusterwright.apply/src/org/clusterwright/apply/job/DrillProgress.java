@@ -90,7 +90,8 @@ public final class DrillProgress {
 	/** After a failure, nodes may be down. One that keeps an open record only makes the next drill go on from there. */
 	public DrillRecord end(Shells shells, ApplyOutcome outcome) throws InterruptedIOException {
 		take(outcome.clients());
-		record.end(outcome.failure(), outcome.entry().outcome().equals(JournalEntry.CANCELLED));
+		record.end(outcome.failure(), outcome.isHandedOver()
+				|| outcome.entry().outcome().equals(JournalEntry.CANCELLED));
 		String script = "set -e; umask 077\n" + Journal.write(record.nextJson(), PATH);
 		for (String node : nodes) {
 			shells.onAny(List.of(node), script, Duration.ofSeconds(20));

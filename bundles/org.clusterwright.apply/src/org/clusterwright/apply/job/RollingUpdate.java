@@ -129,8 +129,12 @@ final class RollingUpdate {
 		// An update that has left the node too old to join was not one.
 		boolean isTooOld = job.job.kind() == Job.Kind.UPDATE
 				&& new VersionCanJoin(draft, node).violation(draft.state()).isPresent();
-		return unfinished.filter(_ -> !isTooOld).map(entry -> entry.steps().stream().anyMatch(step -> !step.done()
-				&& step.kind().equals(kind.id()) && step.nodes().contains(node))).orElse(job.targets().contains(node));
+		if (unfinished.isEmpty() || isTooOld) {
+			return job.targets().contains(node);
+		}
+		JournalEntry entry = unfinished.get();
+		return !Reboot.hasHappened(draft.node(node), Reboot.forJob(entry.number())) && entry.steps().stream()
+				.anyMatch(step -> !step.done() && step.kind().equals(kind.id()) && step.nodes().contains(node));
 	}
 
 	private void addStopAndReboot(String name) throws IOException {
@@ -153,7 +157,8 @@ final class RollingUpdate {
 			addUpdate(step, node);
 			kept.addAfter(step);
 		}
-		Reboot.add(draft, draft.step(StepKind.REBOOT, "Reboot " + name), node);
+		Reboot.add(draft, draft.step(StepKind.REBOOT, "Reboot " + name), node,
+				Optional.of(Reboot.forJob(draft.state().nextNumber())));
 	}
 
 	private void addUpdate(StepBuilder step, List<String> node) {

@@ -13,6 +13,7 @@ public enum RefusalCode implements Identified {
 	CONSENT,
 	CHANGED,
 	UNFINISHED,
+	HAND_OVER,
 	NOT_RUNNING,
 	NOT_SETTLED,
 	HELD,

@@ -90,6 +90,11 @@ record JobAction(ActionDraft draft) {
 				(service, nodes) -> found.add(service + " was not tried on " + WordList.of(nodes) + ".")));
 		List<String> problems = new ArrayList<>();
 		outcome.failure().ifPresent(problems::add);
+		if (outcome.isHandedOver()) {
+			// The drill has no result yet, and this machine may be about to go down.
+			return new ActionResult(found, problems, Optional.empty(), RefusalCode.HAND_OVER, outcome.clients(),
+					Optional.empty());
+		}
 		Optional<ResourceList> after = Optional.empty();
 		try {
 			ActionDraft now = new ActionDraft(draft.design, survey.again(), draft.shells, draft.request);

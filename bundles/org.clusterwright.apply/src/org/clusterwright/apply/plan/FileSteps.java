@@ -39,8 +39,7 @@ final class FileSteps {
 	/** NFS's first settings are in place before it first starts, and its last ones can go at any time. */
 	static boolean isReadAtBoot(FileChange file) {
 		boolean isNewOrGone = file.before().isEmpty() || file.isRemoved();
-		return (file.kind() == FileKind.NETWORK
-				|| file.kind() == FileKind.BOOT && !(isNewOrGone && file.path().startsWith("/etc/nfs.conf")))
+		return file.kind().needsBoot() && !(isNewOrGone && file.path().startsWith("/etc/nfs.conf"))
 				&& !file.isCosmetic();
 	}
 

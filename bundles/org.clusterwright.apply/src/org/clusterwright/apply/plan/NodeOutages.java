@@ -3,6 +3,7 @@ package org.clusterwright.apply.plan;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,19 +19,24 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
 import org.clusterwright.apply.step.Marks;
+import org.clusterwright.apply.step.OwnMachine;
 import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.apply.step.StepTransition;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.status.readers.CrmMon;
 
 /** The steps of an apply for which the cluster stops: on one node at a time, or on all. */
 public record NodeOutages(Draft draft, PredictedCluster forecast) {
-	/** The members in the order that moves services least often. One that is out already comes first. */
+	/**
+	 * The members in the order that moves services least often. One that is out already comes first, and the one that
+	 * this program runs on last.
+	 */
 	public static List<String> leastBusyFirst(Draft draft) {
 		return draft.members().stream().sorted(Comparator
 				.comparing((String name) -> !draft.isOut(name) && !draft.node(name).hasMark(Marks.STANDBY))
-				.thenComparing(name -> load(draft, name))).toList();
+				.thenComparing(new OwnMachine(draft)::isOwn).thenComparing(name -> load(draft, name))).toList();
 	}
 
 	/** How many services would have to leave the node. */
@@ -93,14 +99,28 @@ public record NodeOutages(Draft draft, PredictedCluster forecast) {
 	}
 
 	private void change(StepBuilder step, List<FileChange> files, List<FileChange> all) {
-		List<String> rebooting = FileChange.nodes(files.stream().filter(FileSteps::isReadAtBoot).toList());
+		List<String> booting = FileChange.nodes(files.stream().filter(FileSteps::isReadAtBoot).toList());
+		List<String> rebooted = booting.stream().filter(node -> hasBootedWith(node, files)).toList();
+		List<String> rebooting = booting.stream().filter(node -> !rebooted.contains(node)).toList();
+		rebooted.forEach(node -> step.note(node + " has rebooted with these files already."));
 		List<String> guarded = FileChange.nodes(files.stream().filter(f -> f.kind() == FileKind.NETWORK).toList());
 		NetworkGuard guard = new NetworkGuard(draft, guarded, files);
 		guard.followLogins(step, all);
+		Reboot.forget(step, rebooting);
 		guard.arm(step);
 		step.install(files, StorageSteps.WHILE_STOPPED.toArray(String[]::new));
-		Reboot.addForFiles(draft, step, rebooting);
+		if (!rebooted.isEmpty()) {
+			step.leadsTo(new StepTransition.Rebooted(rebooted));
+		}
+		Reboot.addForFiles(draft, step, rebooting, Optional.of(Reboot.FOR_FILES));
 		guard.confirm(step);
 		step.activated(files);
+		Reboot.forget(step, booting);
+	}
+
+	private boolean hasBootedWith(String node, List<FileChange> files) {
+		return Reboot.hasHappened(draft.node(node), Reboot.FOR_FILES)
+				&& files.stream().filter(file -> file.node().equals(node) && FileSteps.isReadAtBoot(file))
+						.allMatch(FileChange::isWritten);
 	}
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import org.clusterwright.apply.act.Reboot;
 import org.clusterwright.apply.act.ReloadFirewall;
@@ -124,7 +125,7 @@ final class NodeSetupSteps {
 							+ "configures.");
 		}
 		step.run(Risk.SERVICES, nodes, "sh steps/" + Procedure.BOOT_SERVICES);
-		Reboot.addForFiles(draft, step, nodes);
+		Reboot.addForFiles(draft, step, nodes, Optional.empty());
 		step.run(Risk.NONE, nodes, "sh verify.sh --complete");
 	}
 

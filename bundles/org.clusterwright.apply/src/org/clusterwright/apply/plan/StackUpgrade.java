@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -178,7 +179,7 @@ public final class StackUpgrade {
 				.forEach(build -> step.run(risk, node, build.call()));
 		step.run(risk, node, "sh steps/" + Procedure.BOOT_SERVICES);
 		StepBuilder reboot = draft.step(StepKind.REBOOT, "Reboot " + name).add(NewProgramCheck.ofInstalledSshd(name));
-		Reboot.add(draft, reboot, node);
+		Reboot.add(draft, reboot, node, Optional.empty());
 		agents.stream().filter(agent -> PackagedAgents.packageOf(Distribution.DEBIAN12, agent).isPresent())
 				.forEach(agent -> reboot.require(node, DebianUpgrade.agentTest(agent),
 						"The agent " + agent + " does not run there. Install it, and apply again."));

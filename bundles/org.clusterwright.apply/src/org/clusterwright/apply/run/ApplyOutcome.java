@@ -20,6 +20,11 @@ import org.clusterwright.apply.state.JournalEntry;
  */
 public record ApplyOutcome(JournalEntry entry, Optional<String> failure, List<String> warnings, boolean isResumable,
 		Optional<RefusalCode> code, List<ClientResult> clients, boolean isRestartPending) {
+	/** Whether it has stopped as planned, for a later run to go on. Its failure then says how. */
+	public boolean isHandedOver() {
+		return code.filter(RefusalCode.HAND_OVER::equals).isPresent();
+	}
+
 	ApplyOutcome withRestartPending() {
 		return new ApplyOutcome(entry, failure, warnings, isResumable, code, clients, true);
 	}

@@ -182,16 +182,16 @@ public final class StepRun {
 			boolean isCancelled = e instanceof InterruptedIOException;
 			String message = isCancelled ? "cancelled" : explained(recovered(e));
 			Thread.interrupted();
-			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : JournalEntry.FAILED, now());
+			RefusalCode code = e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED;
+			String ending = code == RefusalCode.HAND_OVER ? JournalEntry.UNFINISHED : JournalEntry.FAILED;
+			entry = entry.endedAs(isCancelled ? JournalEntry.CANCELLED : ending, now());
 			try {
 				record(e instanceof ServiceFailure failure && failure.isComplete() ? whenComplete : "");
 			} catch (IOException unrecorded) {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
 			return new ApplyOutcome(entry, Optional.of(site.withoutSecrets(message)),
-					site.warnings(), !(e instanceof ServiceFailure), Optional.of(
-							e instanceof Refusal refusal ? refusal.code() : RefusalCode.FAILED),
-					site.clients().results(), false);
+					site.warnings(), !(e instanceof ServiceFailure), Optional.of(code), site.clients().results(), false);
 		} finally {
 			site.heartbeat().stop();
 		}

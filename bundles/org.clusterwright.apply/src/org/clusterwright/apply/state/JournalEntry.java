@@ -36,7 +36,7 @@ public record JournalEntry(int formatVersion, int number, String who, String sta
 		List<String> changes, List<String> undone, String designFile, List<String> without, String job) {
 
 	public static final int FORMAT_VERSION = 1;
-	/** It runs, or has died. */
+	/** It runs, has died, or waits for the reboot of the node that it ran on. */
 	public static final String UNFINISHED = "unfinished";
 	public static final String DONE = "done";
 	public static final String FAILED = "failed";

@@ -224,6 +224,12 @@ public final class SurveyedNode {
 		return Stream.of("before active", "before absent").anyMatch(kind -> answer(kind + path).ifKnown().isPresent());
 	}
 
+	/** The files that are {@linkplain #isPending pending}. */
+	public List<String> pendingPaths() {
+		return sections().keySet().stream().filter(heading -> heading.startsWith("before "))
+				.map(heading -> heading.substring(heading.indexOf('/'))).distinct().toList();
+	}
+
 	/** The version of a file that is in effect, as far as apply knows. */
 	public Optional<String> activeFile(String path) {
 		return isPending(path) ? answer("before active" + path).ifKnown() : file(path);

@@ -18,6 +18,11 @@ show_facts() {
 	[ ! -r /proc/sys/kernel/random/boot_id ] || read -r value < /proc/sys/kernel/random/boot_id
 	echo "boot-id $value"
 	echo "pid-namespace $(readlink /proc/self/ns/pid)"
+	# Both files are written before a reboot, and only one outlasts it.
+	if [ -f "$state/reboot" ] && [ ! -e /run/clusterwright-apply-reboot ]; then
+		value=$(cat "$state/reboot") || exit
+		echo "rebooted $value"
+	fi
 	[ ! -d /etc/corosync/qdevice/net/nssdb ] || echo "qdevice-certificates yes"
 	# On EL6, /etc/localtime is a copy, and another file says of what.
 	if [ -h /etc/localtime ]; then
@@ -166,7 +171,8 @@ ask links show_links
 
 seen=
 existing=
-for file in $paths $(show_installed 2> /dev/null) /etc/drbd.d/*.res; do
+pending=$(show_pending 2> /dev/null | sed "s|^$state/[a-z]*||")
+for file in $paths $(show_installed 2> /dev/null) $pending /etc/drbd.d/*.res; do
 	case $file in [!/]* | *\**) continue ;; esac
 	case "$seen " in *" $file "*) continue ;; esac
 	seen="$seen $file"

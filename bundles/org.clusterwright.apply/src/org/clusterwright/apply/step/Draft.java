@@ -403,9 +403,7 @@ public final class Draft {
 
 	public ChangePlan build(List<Hold> holds) {
 		List<Step> all = steps();
-		if (!isOffline()) {
-			new OwnMachine(this).check(all);
-		}
+		new OwnMachine(this).check(all);
 		return new ChangePlan(design().name(), all, new LinkedHashMap<>(obstacles),
 				holds, List.copyOf(notes), List.copyOf(secrets), List.copyOf(siteObstacles),
 				List.copyOf(siteWork), List.copyOf(warnings), isConfigured && isRefused(), Review.NONE);

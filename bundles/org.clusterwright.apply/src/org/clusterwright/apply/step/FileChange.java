@@ -19,9 +19,11 @@ import org.clusterwright.model.netplan.NetplanText;
  * @param missingSecrets those for which the node has no value
  * @param hasNewSecret   whether a secret in it gets another value
  * @param resetsRights   whether it gets the design's mode and owner, even if they are wider than the node's
+ * @param isWritten      whether the disk has it already, and it only waits to take effect
  */
 public record FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
-		Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage, boolean resetsRights) {
+		Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage, boolean resetsRights,
+		boolean isWritten) {
 
 	/** In a file, the line above those of an earlier design that a change still needs. */
 	public static final String KEPT = "# The lines below stay until the change has ended.";
@@ -30,7 +32,7 @@ public record FileChange(String node, String path, Optional<String> before, Opti
 
 	public FileChange(String node, String path, Optional<String> before, Optional<String> after, String diff,
 			Set<String> missingSecrets, boolean hasNewSecret, boolean isOnSharedStorage) {
-		this(node, path, before, after, diff, missingSecrets, hasNewSecret, isOnSharedStorage, false);
+		this(node, path, before, after, diff, missingSecrets, hasNewSecret, isOnSharedStorage, false, false);
 	}
 
 	public FileKind kind() {
@@ -44,6 +46,9 @@ public record FileChange(String node, String path, Optional<String> before, Opti
 	/** Whether only comments, blank lines, spacing or the mode change. */
 	public boolean isCosmetic() {
 		if (hasNewSecret || before.isEmpty() || after.isEmpty()) {
+			return false;
+		} else if (isWritten && before.equals(after) && kind().needsBoot()) {
+			// A rollback has written it, and the node may have booted with the version in between.
 			return false;
 		} else if (path.startsWith(NetplanDevice.DIRECTORY + "/")) {
 			return NetplanText.isSame(before.get(), after.get());

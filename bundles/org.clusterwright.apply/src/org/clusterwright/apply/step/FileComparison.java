@@ -78,7 +78,18 @@ public final class FileComparison {
 						mountPoint(path).isPresent()));
 			}
 		}
+		node.pendingPaths().stream().filter(path -> isRemovalPending(node, path)).forEach(path -> {
+			String active = node.activeFile(path).orElse("");
+			changes.add(new FileChange(node.name(), path, Optional.of(active), Optional.empty(),
+					diff(node, path, active, ""), Set.of(), false, false, false, true));
+		});
 		return changes;
+	}
+
+	/** Whether an interrupted change has removed a file that counts until the node reboots. */
+	private boolean isRemovalPending(SurveyedNode node, String path) {
+		return FileKind.of(path).needsBoot() && design.file(node.name(), path).isEmpty() && node.hasSeen(path)
+				&& node.file(path).isEmpty();
 	}
 
 	private Optional<String> mountPoint(String path) {
@@ -133,7 +144,8 @@ public final class FileComparison {
 		Optional<String> newOwner = rights.owner().filter(owner -> !node.isOwnedBy(path, owner));
 		boolean isSame = current
 				.filter(text -> text.equals(wanted) || !isPatch && !isNew && isRespelled(node, file, text)).isPresent();
-		if (isSame && !node.isPending(path) && !hasNewSecret && otherMode.isEmpty() && newOwner.isEmpty()) {
+		boolean isWritten = isSame && !hasNewSecret && otherMode.isEmpty() && newOwner.isEmpty();
+		if (isWritten && !node.isPending(path)) {
 			return Optional.empty();
 		}
 		// After an interrupted change to another design, the daemons may have either version.
@@ -158,7 +170,7 @@ public final class FileComparison {
 		}
 		missing.retainAll(file.secrets());
 		return Optional.of(new FileChange(node.name(), path, before, Optional.of(wanted), diff, missing, hasNewSecret,
-				mountPoint(path).isPresent(), rights.isReset()));
+				mountPoint(path).isPresent(), rights.isReset(), isWritten));
 	}
 
 	private static Set<String> secretsNotIn(Optional<String> found, String wanted) {

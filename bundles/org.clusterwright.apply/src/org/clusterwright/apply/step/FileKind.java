@@ -31,6 +31,11 @@ public enum FileKind {
 		this.paths = Pattern.compile(paths);
 	}
 
+	/** Whether a change of such a file takes effect only when the node boots. */
+	public boolean needsBoot() {
+		return this == NETWORK || this == BOOT;
+	}
+
 	public static FileKind of(String path) {
 		return Stream.of(values()).filter(kind -> kind.paths.matcher(path).matches()).findFirst().orElse(OTHER);
 	}

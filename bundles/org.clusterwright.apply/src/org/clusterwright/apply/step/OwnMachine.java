@@ -8,8 +8,13 @@ import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.remote.local.LocalMachine;
 
-/** Refuses to reboot or fence the machine that runs this program, which would end in the middle of its step. */
-record OwnMachine(Draft draft) {
+/** The node that this program runs on, if there is one. */
+public record OwnMachine(Draft draft) {
+	public Optional<String> among(List<String> nodes) {
+		return nodes.stream().filter(this::isOwn).findFirst();
+	}
+
+	/** Refuses to reboot or fence it without a {@link HandOver}, since the run would end in the middle of its step. */
 	void check(List<Step> steps) {
 		List<String> ended = steps.stream().flatMap(step -> endedBy(step).stream()).distinct().toList();
 		for (String node : ended) {
@@ -23,11 +28,17 @@ record OwnMachine(Draft draft) {
 	}
 
 	private static List<String> endedBy(Step step) {
+		if (step.actions().stream().anyMatch(HandOver.class::isInstance)) {
+			return List.of();
+		}
 		return step.kind() == StepKind.FENCE ? step.nodes() : step.consequences().rebooted();
 	}
 
 	/** A node that is to be fenced is not asked, since it may hang. It is known only by its host name. */
-	private boolean isOwn(String node) {
+	public boolean isOwn(String node) {
+		if (draft.isOffline()) {
+			return false;
+		}
 		LocalMachine machine = LocalMachine.current();
 		Optional<SurveyedNode> state = draft.state().node(node);
 		if (state.isPresent()) {

@@ -23,6 +23,7 @@ import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.operate.Request.Kind;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.step.HandOver;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.probes.ReadinessScript;
@@ -75,16 +76,14 @@ class JobsTest {
 				.map(step -> step.kind().id() + " " + String.join(" ", step.nodes())).toList();
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "REBOOT, node2, 'or on node1.'", "UPDATE, '', outside the cluster." })
-	void noJobTakesDownTheMachineThatRunsIt(Kind kind, String node, String advice) throws IOException {
+	@Test
+	void noJobTakesDownTheMachineThatRunsItUnannounced() throws IOException {
 		String bootId = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
 		cluster.edit("node2", "facts", "(?m)^uname ", "boot-id " + bootId + "\npid-namespace pid:[1]\nuname ");
 		// That is a container on this machine.
-		assertEquals(List.of(), plan(kind, node).obstacles());
+		assertFalse(steps(Kind.REBOOT, "node2").get(2).actions().getLast() instanceof HandOver);
 		cluster.edit("node2", "facts", "pid:.*", Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString());
-		assertRefused("This would take down node2, on which you are running Clusterwright", kind, node);
-		assertRefused(advice, kind, node);
+		assertTrue(steps(Kind.REBOOT, "node2").get(2).actions().getLast() instanceof HandOver);
 	}
 
 	private void assertRefused(String reason, Kind kind, String node) throws IOException {

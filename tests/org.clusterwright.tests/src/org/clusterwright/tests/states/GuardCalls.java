@@ -285,7 +285,7 @@ final class GuardCalls {
 		case "await-copies" -> new StartNodes(forecast).awaitCopies(step, node);
 		case "await-sync" -> step.add(AwaitSync.of(here, replica()));
 		case "start-alone" -> new OverrideQuorum(forecast, here, draft.absentNodes()).add(step);
-		case "reboot" -> Reboot.addForFiles(draft, step, here);
+		case "reboot" -> Reboot.addForFiles(draft, step, here, Optional.empty());
 		case "arm" -> new NetworkGuard(draft, here, List.of(changed(node, "/etc/network/interfaces"),
 				changed(node, "/etc/hosts"), changed("other", "/etc/netplan/other.yaml"))).arm(step);
 		case "follow" -> new NetworkGuard(draft, here, List.of()).followLogins(step, renumbered());

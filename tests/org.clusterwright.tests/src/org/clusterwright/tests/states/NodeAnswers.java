@@ -83,7 +83,7 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 		DrbdAnswers drbd = new DrbdAnswers(cluster, node);
 		String[] words = heading.split(" ", 2);
 		return switch (words[0]) {
-		case "facts" -> recorded(heading) + "qdevice-certificates yes\n";
+		case "facts" -> recorded(heading) + "qdevice-certificates yes\n" + rebooted();
 		case "processes" -> (node.runsCorosync ? "corosync\n" : "") + (node.runsDevice ? "corosync-qdevic\n" : "")
 				+ (node.runsPacemaker ? "pacemakerd\n" : "");
 		case "file", "patched" -> node.files.get(words[1]);
@@ -134,6 +134,12 @@ record NodeAnswers(ModelCluster cluster, Machine node) {
 				+ (node.runsCorosync ? "sbd: inquisitor\nsbd: watcher: Pacemaker\nsbd: watcher: Cluster\n" : "");
 		default -> recorded(heading);
 		};
+	}
+
+	private String rebooted() {
+		String purpose = node.files.get(STATE + "/reboot");
+		boolean isToCome = node.files.containsKey("/run/clusterwright-apply-reboot");
+		return purpose == null || isToCome ? "" : "rebooted " + purpose + "\n";
 	}
 
 	private Map<String, String> configurationFiles() {

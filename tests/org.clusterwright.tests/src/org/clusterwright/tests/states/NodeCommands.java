@@ -87,6 +87,8 @@ final class NodeCommands {
 
 	private void addFiles() {
 		on("(?:mkdir -p \\S+; )?: > " + OWN_FILE + "; sync.*", match -> node.files.put(match.group(1), ""));
+		on("echo (\\S+) > " + OWN_FILE + "; sync", match -> node.files.put(match.group(2), match.group(1)));
+		on("TEXT\\d+ > " + OWN_FILE + "\nsystemd-run .*", match -> node.files.put(match.group(1), ""));
 		on("rm -f " + OWN_FILE, match -> node.files.remove(match.group(1)));
 		on("mkdir -p .*\nTEXT(\\d+) \\| dd .*\nmv \\S+ " + OWN_FILE,
 				match -> node.files.put(match.group(2), text(match.group(1))));
