@@ -33,8 +33,6 @@ finish() {
 exec 3>&1
 
 answers() { [ -e "runs.$node" ]; }
-await() { eval "$2"; }
-insist() { eval "$1"; }
 sh() { answers; }
 crm_resource() { answers; }
 corosync-cmapctl() { for member in $members new; do echo "members.$member.status = joined"; done; }

@@ -14,6 +14,7 @@ from host import Failure, run, say
 from rack import CLIENT, Rack
 
 MAIN = "org.clusterwright.cli.Main"
+HOME = Path(__file__).resolve().parents[4] / ".build/cli/home"
 MAKE_IMAGE = """
 mkdir -p "$1/bin" && cd "$1" && cp /bin/busybox bin && echo "$2" > index.html
 ldd bin/busybox | grep -o '/[^ ]*' | xargs -r cp --parents -t .
@@ -69,7 +70,8 @@ class Office:
         output = self.folder / file.stem
         export = java_command(MAIN, "export", file, *earlier, "-o", output, "--packages", collected, "--with-secrets",
                               "--secrets", "values", "--passphrase-file", "passphrase", "--sign", "key")
-        said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True)
+        carrying = {"CLUSTERWRIGHT_HOME": str(HOME)} if HOME.is_dir() else {}
+        said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True, env=os.environ | carrying)
         if said.returncode or "clusterwright: warning" in said.stderr:
             raise Failure(f"the export of {file.name} is not complete:\n{said.stderr}")
         return with_bundles(design, output, "change.md" if since else "runbook.md", self.folder / "signer.gpg")

@@ -20,11 +20,11 @@ def site(trial: Trial) -> None:
     technician = Technician(trial.administrator)
     before = [rack.consoles[node].run(CONFIGURATION) for node in rack.nodes]
     expect_certificate(trial, rack.design, rack.design)
-    trial.administrator.carry(change.design)
+    technician.carry(change.design)
     technician.unpack(next(section for section in change.design.runbook if section.title == "Unpack and check"))
     try_mistakes(trial)
 
-    technician.follow(first, "sh next.sh", "The change is complete")
+    technician.follow(first, "sh next.sh", "To undo the change")
     expect_certificate(trial, rack.design, change.design)
     for node in rack.nodes:
         rack.consoles[node].run("dpkg-query --show " + shlex.join(change.design.packages))
@@ -37,7 +37,7 @@ def site(trial: Trial) -> None:
     trial.bring_back(trial.active)
     trial.cluster.await_health()
 
-    technician.follow(first, f"sh /root/{first}/next.sh --back", "The change is undone")
+    technician.follow(first, f"sh /root/{first}/next.sh --back", "To make the change again")
     expect_certificate(trial, rack.design, rack.design)
     for node, earlier in zip(rack.nodes, before):
         now = rack.consoles[node].run(CONFIGURATION)
@@ -50,11 +50,11 @@ def try_mistakes(trial: Trial) -> None:
     console = trial.rack.consoles[second]
     archive = trial.changes[0].design.carried[first][0]
     console.run("mkdir /root/wrong && tar -C /root/wrong -xz", 900, archive.read_bytes())
-    console.run(f"cp -a /root/{second} /root/damaged && echo >> /root/damaged/next/change")
+    console.run(f"cp -a /root/{second} /root/damaged && echo >> /root/damaged/next/nodes")
     files = console.run(FILES, 300)
-    for command, words in [(f"/root/wrong/{first}/next.sh", f"this bundle is for {first}"),
-                           (f"/root/{second}/next.sh", "It is not this node's turn"),
-                           (f"/root/{second}/next.sh 1.1-000", "is mistyped"),
+    for command, words in [(f"/root/wrong/{first}/next.sh --build", f"this bundle is for {first}"),
+                           (f"/root/{second}/next.sh --join", "so the node is not new"),
+                           (f"/root/{second}/next.sh 1-000", "is mistyped"),
                            (f"/root/{second}/next.sh --build", "has its services already"),
                            ("/root/damaged/next.sh", "the bundle is damaged")]:
         status, said = console.attempt(f"sh {command} 2>&1", 300)

@@ -7,7 +7,7 @@ import time
 from concurrent.futures import Future, ThreadPoolExecutor
 
 from console import Terminal
-from design import Section
+from design import Design, Section
 from host import Failure, say
 from rack import in_parallel
 from runbook import Administrator
@@ -56,6 +56,17 @@ class Technician:
         self.typed: list[str] = []
         self.screens = {node: "" for node in self.rack.nodes}
 
+    def carry(self, design: Design) -> None:
+        """The bundles, and the folder with the program."""
+        self.administrator.carry(design)
+        folder = next(design.carried[self.rack.nodes[0]][0].parent.glob("*-site"))
+
+        def copy(node: str) -> None:
+            for file in folder.iterdir():
+                self.rack.consoles[node].run(f"mkdir -p /root/{folder.name}; cat > /root/{folder.name}/{file.name}",
+                                             SECONDS, file.read_bytes())
+        in_parallel(copy, self.rack.nodes)
+
     def unpack(self, section: Section) -> None:
         def work(node: str) -> None:
             line = next(step.lines[0] for step in section.steps if step.nodes == [node])
@@ -66,11 +77,11 @@ class Technician:
     def build(self) -> None:
         """By the runbook's first page alone."""
         page = self.rack.design.runbook[0]
-        self.administrator.carry(self.rack.design)
+        self.carry(self.rack.design)
         self.unpack(page)
         on_each, after_reboot = page.steps[-2:]
         in_parallel(lambda node: self.run(node, on_each.lines[0]), self.rack.nodes)
-        self.follow(after_reboot.nodes[0], after_reboot.lines[0], "is built")
+        self.follow(after_reboot.nodes[0], after_reboot.lines[0], "is built. Before")
         self.rack.note(f"the build took {len(self.typed)} typed commands; with seed {self.kills.seed}, next.sh was "
                        f"killed {len(self.kills.done)} times: {', '.join(self.kills.done)}")
 

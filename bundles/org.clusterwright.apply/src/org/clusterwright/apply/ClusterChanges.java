@@ -24,6 +24,7 @@ import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.plan.BuildProbe;
 import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.CollectedSteps;
+import org.clusterwright.apply.plan.FileRenewal;
 import org.clusterwright.apply.plan.MembershipSteps;
 import org.clusterwright.apply.plan.StackUpgrade;
 import org.clusterwright.apply.review.Reviewer;
@@ -113,6 +114,8 @@ public final class ClusterChanges implements AutoCloseable {
 	private List<String> without = List.of();
 	private List<String> leftFiles = List.of();
 	private Optional<CollectedItems> collected = Optional.empty();
+	private Optional<Design> builtFrom = Optional.empty();
+	private Optional<Design> renewing = Optional.empty();
 	private String copy = "";
 	private boolean plansUpgrade;
 	private ClientOptions clients = ClientOptions.USUAL;
@@ -149,13 +152,28 @@ public final class ClusterChanges implements AutoCloseable {
 		leftFiles = List.copyOf(paths);
 	}
 
-	/** From now on, the nodes get packages, images and files from this folder. */
-	public void useFolder(Path folder, Design design) throws IOException {
+	/**
+	 * For a change that an export carries. A cluster without a history is taken to have the earlier design, and the
+	 * folder's files replace those of the user's own that the nodes have.
+	 */
+	public void carry(Design earlier, Design later) {
+		builtFrom = Optional.of(earlier);
+		renewing = Optional.of(later);
+	}
+
+	/**
+	 * From now on, the nodes get packages, images and files from this folder, or from this unpacked bundle.
+	 *
+	 * @param unsealed has the bundle's sealed files
+	 */
+	public void useFolder(Path folder, Optional<Path> unsealed, Design design) throws IOException {
 		Stack stack = design.cluster().stack();
 		if (!Collector.supports(stack.name())) {
 			throw new IOException("apply installs no packages with the stack " + stack.name());
 		}
-		collected = Optional.of(CollectedFolder.read(folder, stack, PackingList.of(design.cluster(), design.plan())));
+		PackingList list = PackingList.of(design.cluster(), design.plan());
+		collected = Optional.of(CollectedFolder.isBundle(folder) ? CollectedFolder.readBundle(folder, unsealed, stack, list)
+				: CollectedFolder.read(folder, stack, list));
 	}
 
 	private String buildQuestions(Design design, String node) {
@@ -166,6 +184,10 @@ public final class ClusterChanges implements AutoCloseable {
 		}
 		return BuildProbe.questions(design, node, unasked)
 				+ collected.map(folder -> CollectedSteps.question(design, node, folder)).orElse("");
+	}
+
+	private String renewalQuestion(String node) {
+		return collected.flatMap(folder -> renewing.map(design -> FileRenewal.question(design, node, folder))).orElse("");
 	}
 
 	private List<DesignNode> asked(Design design) {
@@ -197,7 +219,7 @@ public final class ClusterChanges implements AutoCloseable {
 				node -> Survey.onRealNodes(buildQuestions(given, node) + (plansUpgrade
 						&& DebianUpgrade.endsAt(given.cluster().stack().name().toString())
 								? StackUpgrade.question() : ""))
-						+ storageQuestions(given, node)).alsoInTerminal());
+						+ storageQuestions(given, node) + renewalQuestion(node)).alsoInTerminal());
 	}
 
 	/** The lock and the history are needed on the day when DRBD is suspended, and LVM's commands hang on it. */
@@ -247,6 +269,11 @@ public final class ClusterChanges implements AutoCloseable {
 
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */
 	private Optional<Design> previous(Design design, ClusterState state) throws IOException {
+		// Without a history, the nodes offer the design of whichever bundle lies there, which may be the new one.
+		if (builtFrom.isPresent() && state.lastEntry().isEmpty()
+				&& state.nodes().stream().anyMatch(node -> node.runs("corosync") && !node.runsSampleCluster())) {
+			return Optional.of(builtFrom.get().on(state));
+		}
 		Optional<String> text = state.appliedDesign();
 		if (text.isEmpty() || design.isStoredAs(text.get())) {
 			return text.map(_ -> design);
@@ -289,7 +316,7 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private Proposal plan(Draft.Inputs surveyed, int rollback) throws IOException {
-		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(collected);
+		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(collected, renewing);
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
 				rollback, copy);
 	}

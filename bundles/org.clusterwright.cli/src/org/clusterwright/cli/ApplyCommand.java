@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
+import org.clusterwright.apply.CarriedChange;
 import org.clusterwright.apply.SavedPlan;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -15,6 +17,9 @@ import org.clusterwright.model.catalog.StackName;
 
 /** Brings the cluster to a design, or carries out a saved plan. */
 final class ApplyCommand extends Verb {
+	private static final String BACK = "--back";
+	private static final String AGAIN = "--again";
+
 	ApplyCommand() {
 		super("apply", "build or change the cluster to match the design");
 	}
@@ -28,7 +33,10 @@ final class ApplyCommand extends Verb {
 						+ "the cluster has changed since it was made. After a failure or a crash, run apply again to "
 						+ "do the remaining steps. See docs/run/change.md.")
 				.with(ChangeSession::addUpgradeOption)
-				.with(ApplyDialog::addOptions);
+				.with(ApplyDialog::addOptions)
+				.with(ChangeSession::addCarryingOptions)
+				.flag(BACK, "with --since: roll back to OLD, if this change is the last one")
+				.flag(AGAIN, "with --since: make the change although it was rolled back");
 	}
 
 	@Override
@@ -38,8 +46,12 @@ final class ApplyCommand extends Verb {
 			throw new IOException(DesignInput.importFirst(name));
 		}
 		Optional<SavedPlan> read = SavedPlan.read(Path.of(name));
+		if ((call.has(BACK) || call.has(AGAIN))
+				&& (call.has(BACK) == call.has(AGAIN) || !EarlierDesign.isGiven(call.arguments()) || read.isPresent())) {
+			throw call.usageError("give only one of " + BACK + " and " + AGAIN + ", with a design and --since");
+		}
 		if (read.isEmpty()) {
-			return ChangeSession.run(call, session -> new ApplyDialog(session).run(session.design(), 0, read));
+			return ChangeSession.run(call, ApplyCommand::applyDesign);
 		}
 		SavedPlan saved = read.get();
 		ClusterLanguage language = call.language().on(StackName.of(saved.stack()).orElseThrow());
@@ -52,6 +64,20 @@ final class ApplyCommand extends Verb {
 			}
 			return new ApplyDialog(session).run(session.design(), saved.rollback(), read);
 		});
+	}
+
+	private static int applyDesign(ChangeSession session) throws IOException {
+		if (session.earlier().isPresent() && !session.call().has(AGAIN)) {
+			Design earlier = session.earlier().get();
+			CarriedChange change = new CarriedChange(session.changes(), earlier, session.design());
+			OptionalInt back = session.call().has(BACK) ? OptionalInt.of(change.rollback()) : change.resumedRollback();
+			if (back.isPresent()) {
+				session.json().addProperty("rollback", back.getAsInt());
+				session.say("Going back to entry " + back.getAsInt() + " of the history.");
+				return new ApplyDialog(session).run(earlier, back.getAsInt(), Optional.empty());
+			}
+		}
+		return new ApplyDialog(session).run(session.design(), 0, Optional.empty());
 	}
 
 	/** The plan lacks the recognized passwords of the design, so they come from its file, if that is unchanged. */

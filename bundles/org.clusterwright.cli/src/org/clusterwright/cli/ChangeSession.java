@@ -59,6 +59,7 @@ final class ChangeSession {
 	private final JsonObject json = new JsonObject();
 	private final Map<String, String> typedSecrets = new HashMap<>();
 	private Optional<SecretFile> secretFile = Optional.empty();
+	private Optional<Design> earlier = Optional.empty();
 	private boolean expectsReboots;
 
 	private ChangeSession(Invocation call, ClusterLanguage language, Design design, String name) throws IOException {
@@ -162,7 +163,12 @@ final class ChangeSession {
 			throws IOException {
 		return open(call, language, design, name, session -> {
 			if (call.value("--packages").isPresent()) {
-				session.changes.useFolder(Path.of(call.value("--packages").get()), session.design);
+				session.changes.useFolder(Path.of(call.value("--packages").get()),
+						call.value("--unsealed").map(Path::of), session.design);
+			}
+			if (EarlierDesign.isGiven(call.arguments())) {
+				session.earlier = Optional.of(EarlierDesign.read(call, language, session.design));
+				session.changes.carry(session.earlier.get(), session.design);
 			}
 			return work.with(session);
 		});
@@ -213,6 +219,11 @@ final class ChangeSession {
 
 	Design design() {
 		return design;
+	}
+
+	/** The design that --since names. */
+	Optional<Design> earlier() {
+		return earlier;
 	}
 
 	Optional<Path> file() {
@@ -277,9 +288,16 @@ final class ChangeSession {
 				.option("--leave-files", "LIST", "let services go on without the data at these paths or devices, if "
 						+ "it is not copied")
 				.option("--packages", "DIR", "take packages, images and files from this folder, which collect has "
-						+ "filled")
+						+ "filled, or from an unpacked bundle")
 				.option("--secrets", "F", "new values for secrets, as NAME=VALUE lines (mode 0600); also "
 						+ "CLUSTERWRIGHT_SECRET_NAME. The others stay as the cluster has them.");
+	}
+
+	static void addCarryingOptions(Syntax syntax) {
+		syntax.text("A bundle's next.sh gives these; see docs/run/offline.md.")
+				.option(EarlierDesign.OPTION, "OLD", "the design that a cluster without a history has. Your own files in "
+						+ "--packages then replace the nodes' versions.")
+				.option("--unsealed", "DIR", "where the sealed files of the bundle in --packages are decrypted");
 	}
 
 	static void addClientOptions(Syntax syntax) {

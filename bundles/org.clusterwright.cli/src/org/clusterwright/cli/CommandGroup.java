@@ -10,7 +10,7 @@ enum CommandGroup {
 	TEST("Check and test a design", "validate", "what-if", "practice", "prove"),
 	WRITE("Write files and documents from a design", "generate", "show", "diagram", "runbook", "monitoring"),
 	CHANGE("Build or change a cluster over SSH", "plan", "apply", "drift", "history", "rollback"),
-	OFFLINE("Set up nodes without SSH or without Internet", "export", "collect"),
+	OFFLINE("Set up nodes without SSH or without Internet", "export", "collect", "unseal"),
 	OPERATE("Operate and troubleshoot a running cluster", "status", "why", "logs", "operate", "ssh", "console",
 			"support"),
 	TOOLS("Set up your editor and shell", "lsp", "completion"),

@@ -15,6 +15,7 @@ import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.core.bundle.export.BundleTime;
 import org.clusterwright.core.bundle.export.EarlierExport;
 import org.clusterwright.core.bundle.export.SecretSeal;
+import org.clusterwright.core.bundle.export.SiteFolder;
 import org.clusterwright.core.bundle.packing.BundledChange;
 import org.clusterwright.core.bundle.packing.PackingFiles;
 import org.clusterwright.core.bundle.packing.Shipment;
@@ -39,6 +40,7 @@ final class Export extends Verb {
 	private static final String WITH_SECRETS = "--with-secrets";
 	private static final String SIGN = "--sign";
 	private static final String SIGN_PASSPHRASE = "--sign-passphrase-file";
+	private static final String NO_PROGRAM = "--no-program";
 	private static final String JSON = "--json";
 
 	Export() {
@@ -48,13 +50,15 @@ final class Export extends Verb {
 	@Override
 	Syntax syntax() {
 		return new Syntax("FILE -o DIR [--node N]... [--format tar.gz|dir|rpm] [--packages DIR] [--with-secrets "
-				+ "--secrets FILE] [--sign KEY] [--since OLD] [--managed-only] [--json]")
+				+ "--secrets FILE] [--sign KEY] [--since OLD] [--no-program] [--managed-only] [--json]")
 				.operand(Choices.DESIGN)
 				.text("Writes DIR/NODE.tar.gz for each node and DIR/CLUSTER.tar.gz with all of them: files, patches, "
 						+ "step scripts, install.sh, verify.sh, rollback.sh, runbook, test plan, diagrams, the "
 						+ "design and checksums. Either all bundles are written or none. Only an earlier, unedited "
 						+ "export of the same cluster is ever replaced. Bundles are reproducible; SOURCE_DATE_EPOCH "
 						+ "sets their timestamps.")
+				.text("For Pacemaker, DIR/CLUSTER-site has the command line for the nodes, all sealed secrets, and a "
+						+ "next.sh that starts from the medium.")
 				.text("Prints the SHA-256 of each archive in sha256sum format. See docs/run/offline.md.")
 				.option("-o", "DIR", "output directory; created if necessary")
 				.repeatable("--node", "N", "export only this node; can be repeated")
@@ -72,6 +76,7 @@ final class Export extends Verb {
 				.option("--sign-passphrase-file", "FILE", "like --passphrase-file, for the signing key")
 				.option("--since", "OLD", "add change.html and change.md: the steps from the design OLD to this one, "
 						+ "and back")
+				.flag(NO_PROGRAM, "leave out the command line, because the site has it")
 				.flag("--managed-only", "leave out what the design only describes; this is the default")
 				.flag("--json", "print problems, written archives and warnings as one JSON object");
 	}
@@ -124,7 +129,9 @@ final class Export extends Verb {
 		}
 		Optional<SecretSeal> seal = secrets.isEmpty() ? Optional.empty() : Optional.of(seal(secrets.get(), arguments, streams));
 		BundleRequest request = new BundleRequest(fileName(source), planned.design(), plan.get(), arguments.values(NODE), format, directory,
-				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams));
+				arguments.value(PACKAGES).map(Path::of), seal, time(planned, streams))
+				.with(arguments.has(NO_PROGRAM) ? Optional.of(new SiteFolder(Optional.empty()))
+						: SiteFolder.withProgram(streams.environment()));
 		Optional<BundleSigner> signer = signer(arguments, streams);
 		EarlierExport earlier = EarlierExport.of(request);
 		if (stale.stream().noneMatch(f -> f.code() == Code.VERSION_NOT_RAISED)) {
@@ -163,13 +170,19 @@ final class Export extends Verb {
 	private static void print(FindingReport report, Optional<BundleExport.Outcome> success, Arguments arguments, Streams streams) {
 		Optional<BundleExport.Result.Written> written = success.map(outcome -> (BundleExport.Result.Written) outcome.result());
 		List<BundleExport.Archive> archives = written.map(BundleExport.Result.Written::archives).orElse(List.of());
+		Optional<BundleExport.Archive> site = written.flatMap(BundleExport.Result.Written::site);
 		if (arguments.has(JSON)) {
 			report.printJson(streams, json -> {
 				json.name("archives").beginArray();
 				for (BundleExport.Archive archive : archives) {
 					json.beginObject().name("name").value(archive.name()).name("bytes").value(archive.size()).name("sha256").value(archive.sha256()).endObject();
 				}
-				json.endArray().name("unmanaged").beginArray();
+				json.endArray();
+				if (site.isPresent()) {
+					json.name("site").beginObject().name("name").value(site.get().name()).name("bytes")
+							.value(site.get().size()).name("sha256").value(site.get().sha256()).endObject();
+				}
+				json.name("unmanaged").beginArray();
 				for (var part : written.map(BundleExport.Result.Written::unmanaged).orElse(Map.of()).entrySet()) {
 					json.beginObject().name("part").value(part.getKey().word());
 					FindingReport.texts(json, "paths", part.getValue());
@@ -185,6 +198,7 @@ final class Export extends Verb {
 			report.print(streams.err());
 			boolean trees = arguments.value(FORMAT).filter(BundleFormat.DIRECTORY.word()::equals).isPresent();
 			archives.forEach(a -> streams.out().line(a.sha256() + "  " + a.name() + (trees ? "/SHA256SUMS" : "")));
+			site.ifPresent(folder -> streams.out().line(folder.sha256() + "  " + folder.name() + "/SHA256SUMS"));
 		}
 	}
 

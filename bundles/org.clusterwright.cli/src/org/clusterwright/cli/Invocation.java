@@ -243,6 +243,6 @@ final class Invocation implements AutoCloseable {
 	}
 
 	private String pasted(String text) {
-		return operands().isEmpty() ? text : new PastedCommands(operands().getFirst(), arguments).in(text);
+		return operands().isEmpty() ? text : new PastedCommands(operands().getFirst(), arguments, environment()).in(text);
 	}
 }

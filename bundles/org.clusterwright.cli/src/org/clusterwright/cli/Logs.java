@@ -169,7 +169,7 @@ final class Logs extends Verb {
 			LogFilter filter = lines.between(since, moment("--until", arguments, last).or(() -> around.map(a -> a + AFTER)).orElse(Long.MAX_VALUE));
 			inquiry.limitTo(filter.since(), filter.until());
 			Printing printing = new Printing(new SmallHeap(), filter, arguments.has("--events"), printer, inquiry, new ArrayList<>(), new TreeMap<>(), new OtherProblems(),
-					new PastedCommands(designs.size() == 1 ? designs.getFirst() : arguments.value("--design").orElse(""), arguments)::in);
+					new PastedCommands(designs.size() == 1 ? designs.getFirst() : arguments.value("--design").orElse(""), arguments, streams.environment())::in);
 			if (arguments.has("--follow")) {
 				follow(links, arguments.value("--since").isPresent() ? ALL_LINES : LAST_LINES, printing, streams);
 			} else {

@@ -23,7 +23,7 @@ public final class Main {
 	private Main() {
 		verbs = new ArrayList<>(List.of(new New(), new Validate(), new Generate(), new Collect(), new Export(),
 				new Import(), new Format(), new Show(), new Diagram(), new WhatIfVerb(), new RunbookVerb(),
-				new MonitoringVerb(), new Migrate(), new Logs(), new Status(), new Why(), new Ssh(), new Console(),
+				new Unseal(), new MonitoringVerb(), new Migrate(), new Logs(), new Status(), new Why(), new Ssh(), new Console(),
 				new Practice(), new Prove(), new PlanCommand(), new ApplyCommand(), new DriftCommand(),
 				new HistoryCommand(), new RollbackCommand(), new OperateCommand(), new SupportCommand(), new Lsp(),
 				new Explain()));

@@ -2,6 +2,7 @@ package org.clusterwright.cli;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import org.clusterwright.core.imports.SshSource;
@@ -10,19 +11,34 @@ import org.clusterwright.model.text.AdvisedCommand;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Puts the user's own design or address, and login options, into advised commands, so that they can be pasted. */
-record PastedCommands(String operand, Arguments arguments) {
+record PastedCommands(String operand, Arguments arguments, Map<String, String> environment) {
+	/** The path of the bundle's next.sh that has started this program, which may not be on the PATH. */
+	private static final String SCRIPT = "CLUSTERWRIGHT_SCRIPT";
 	private static final Set<String> WITHOUT_LOGIN = Set.of("runbook", "show");
 
 	String in(String message) {
-		return AdvisedCommand.replaced(message, command -> pasted(command).quoted());
+		return AdvisedCommand.replaced(message, command -> "\"" + pasted(command) + "\"");
 	}
 
 	/** For a command that stands alone. */
 	String line(String command) {
-		return AdvisedCommand.replaced("\"" + command + "\"", read -> pasted(read).line());
+		return AdvisedCommand.replaced("\"" + command + "\"", this::pasted);
 	}
 
-	private AdvisedCommand pasted(AdvisedCommand command) {
+	private String pasted(AdvisedCommand command) {
+		if (!environment.containsKey(SCRIPT) || WITHOUT_LOGIN.contains(command.verb())) {
+			return completed(command).line();
+		}
+		// The script writes its SSH configuration anew for each run.
+		List<String> words = new ArrayList<>(completed(command).words());
+		int config = words.indexOf("-F");
+		if (config >= 0 && words.get(config + 1).matches(".*/clusterwright\\.\\w+/config")) {
+			words.subList(config, config + 2).clear();
+		}
+		return new AdvisedCommand(command.verb(), "", words).lineThrough(environment.get(SCRIPT));
+	}
+
+	private AdvisedCommand completed(AdvisedCommand command) {
 		String cluster = operand.endsWith(".cluster") || SshSource.isRemote(operand) ? operand : command.cluster();
 		if (WITHOUT_LOGIN.contains(command.verb())) {
 			return new AdvisedCommand(command.verb(), cluster, command.words());

@@ -33,6 +33,7 @@ final class PlanCommand extends Verb {
 				.flag("--json", "print the plan as one JSON object")
 				.with(ChangeSession::addUpgradeOption)
 				.with(ChangeSession::addPlanningOptions)
+				.with(ChangeSession::addCarryingOptions)
 				.text("Exit codes: 0 nothing to do; 3 there are changes, or a restart is pending; 1 refused, or a "
 						+ "service is not running; 2 usage or I/O error.")
 				.with(ChangeSession::addLoginOptions);

@@ -69,7 +69,7 @@ final class Status extends Verb {
 			table.cancel();
 			DriftVerdict verdict = running.hasDesign() ? drift.await() : DriftVerdict.notChecked("there is no design");
 			int exit = exit(first, verdict, streams);
-			StatusPrinter printer = new StatusPrinter(streams.out(), new PastedCommands(operand, arguments));
+			StatusPrinter printer = new StatusPrinter(streams.out(), new PastedCommands(operand, arguments, streams.environment()));
 			if (arguments.has("--json")) {
 				new FindingReport().printJson(streams, json -> printer.json(first, verdict, json));
 			} else {

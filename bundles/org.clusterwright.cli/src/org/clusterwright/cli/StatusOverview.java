@@ -146,7 +146,8 @@ final class StatusOverview {
 			json.beginObject().name("source").value(line.operand).name("state").value(line.word()).name("says")
 					.value(line.text);
 			if (line.status.isPresent()) {
-				new StatusPrinter(streams.out(), new PastedCommands(line.operand, arguments)).json(line.status.get(),
+				new StatusPrinter(streams.out(), new PastedCommands(line.operand, arguments,
+						streams.environment())).json(line.status.get(),
 						DriftVerdict.notChecked("several clusters were asked"), json);
 			}
 			json.endObject();

@@ -73,7 +73,8 @@ final class Why extends Verb {
 			Explanation why = status.why(name, node).orElseThrow(() -> unknown(cib, name, node));
 			return print(why, WhyText.notReady(status, why.resource()),
 					cause -> new ActionAdvice(status).of(cause).stream().findFirst().map(AdvisedAction::command)
-							.map(new PastedCommands(source, arguments)::line), arguments, streams);
+							.map(new PastedCommands(source, arguments, streams.environment())::line),
+					arguments, streams);
 		} catch (InterruptedException e) {
 			throw new IOException("cancelled", e);
 		}

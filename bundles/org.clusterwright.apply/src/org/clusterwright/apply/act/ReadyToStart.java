@@ -29,7 +29,6 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.status.readiness.ClusterReadiness;
 import org.clusterwright.status.readiness.Readiness;
@@ -213,8 +212,6 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 		List<String> nodes = survey.targets().values().stream().flatMap(List::stream).distinct().toList();
 		String command = "sh " + ReadinessScript.NAME
 				+ survey.planned().map(_ -> " --cib " + LiveCib.PATH).orElse("");
-		out.script().instead(() -> out.run(Action.on(nodes), command).check(List.of(), "no resource is `not ready`"),
-				SiteStep.of(SiteStep.Kind.ASK, SiteStep.Order.LOCAL, nodes, command)
-						.withText("A resource is not ready on this node; see above. It would fail to start here."));
+		out.run(Action.on(nodes), command).check(List.of(), "no resource is `not ready`");
 	}
 }

@@ -25,7 +25,6 @@ import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.text.WordList;
@@ -188,9 +187,7 @@ public final class Reboot implements Action {
 	@Override
 	public void describe(DocumentBuilder out) {
 		new NewLogin(nodes).describe(out);
-		out.script().instead(() -> {
-			out.run(Action.on(nodes), "reboot");
-			out.text("Log in again, and return to the bundle's directory.");
-		}, SiteStep.of(SiteStep.Kind.REBOOT, SiteStep.Order.ORDERED, nodes, "").withText("The node reboots."));
+		out.run(Action.on(nodes), "reboot");
+		out.text("Log in again, and return to the bundle's directory.");
 	}
 }

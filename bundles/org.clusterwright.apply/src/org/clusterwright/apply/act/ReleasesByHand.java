@@ -12,7 +12,6 @@ import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.model.text.WordList;
 
@@ -48,17 +47,15 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 		String start = "systemctl start corosync" + (hasQuorumDevice ? " corosync-qdevice" : "");
 		String isComplete = "[ \"$(corosync-cmapctl runtime. | grep -c 'members.*status.* = joined')\" -ge " + members
 				+ " ]";
-		out.script().as(Role.ORDERED, () -> {
-			out.run(Action.on(nodes), start);
-			// The start is repeated, because the script goes on with this command after a reboot.
-			new ShellActions.Await(nodes, "{ " + RUNS + " || { " + start + " && " + isComplete + "; }; }",
-					"corosync has " + members + (members == 1 ? " node" : " nodes") + " (if it does not, reboot "
-							+ WordList.of(nodes) + ", and go on here)", JOIN).describe(out);
-			out.run(Action.on(nodes), "systemctl start pacemaker");
-			new ShellActions.Await(nodes, ClusterMonitor.COMMAND
-					+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
-					"Pacemaker has the node online", JOIN).describe(out);
-		});
+		out.run(Action.on(nodes), start);
+		// The start is repeated, because a person goes on with this command after a reboot.
+		new ShellActions.Await(nodes, "{ " + RUNS + " || { " + start + " && " + isComplete + "; }; }",
+				"corosync has " + members + (members == 1 ? " node" : " nodes") + " (if it does not, reboot "
+						+ WordList.of(nodes) + ", and go on here)", JOIN).describe(out);
+		out.run(Action.on(nodes), "systemctl start pacemaker");
+		new ShellActions.Await(nodes, ClusterMonitor.COMMAND
+				+ " | grep \"<node name=.$(crm_node -n). .*online=.true.*pending=.false\"",
+				"Pacemaker has the node online", JOIN).describe(out);
 	}
 
 	public void endStandby(String uname) {
@@ -70,7 +67,7 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 	}
 
 	/**
-	 * Takes out a new node that may have joined, may never have, or may be dead. No script waits for a turn there.
+	 * Takes out a new node that may have joined, may never have, or may be dead.
 	 *
 	 * @param mayBeStopped whether the change has stopped the services, and then Pacemaker on every node
 	 */
@@ -78,25 +75,23 @@ public record ReleasesByHand(DocumentBuilder out, String leader) {
 		String entry = (mayBeStopped ? "! " + RUNS + " || " : "") + "{ monitor=$(" + ClusterMonitor.COMMAND
 				+ ") && ! printf '%s\\n' \"$monitor\" | grep -F "
 				+ ShellQuote.single("<node name=\"" + uname + "\" ") + " | grep -Eq ";
-		out.script().as(Role.ORDERED, () -> out.run("If " + RichText.value(name) + " has joined, this moves its "
-				+ "services away. " + Action.on(List.of(leader)), entry + "'online=\"true\"'; } || { "
-						+ Standby.lasting(uname, "--update on") + " && " + CibPush.SETTLE + " && crm_mon -1; }"));
-		out.script().as(Role.BY_HAND, () -> {
-			out.text("If a service has failed to take over, end the standby with "
-					+ RichText.value(Standby.lasting(uname, "--delete")) + ", and repair that first. If "
-					+ RichText.value(name) + " is dead, leave out the next commands, and keep it off the network "
-					+ "until they have run there.");
-			String file = quote(CmapSettings.PATH);
-			out.run(Action.on(List.of(name)), String.join("\n", StopNode.PACEMAKER, StopNode.COROSYNC,
-					"systemctl --quiet disable pacemaker corosync",
-					"[ ! -f " + file + " ] || mv --backup=numbered " + file + " " + file + ".removed"));
-		});
+		out.run("If " + RichText.value(name) + " has joined, this moves its services away. "
+				+ Action.on(List.of(leader)), entry + "'online=\"true\"'; } || { "
+						+ Standby.lasting(uname, "--update on") + " && " + CibPush.SETTLE + " && crm_mon -1; }");
+		out.text("If a service has failed to take over, end the standby with "
+				+ RichText.value(Standby.lasting(uname, "--delete")) + ", and repair that first. If "
+				+ RichText.value(name) + " is dead, leave out the next commands, and keep it off the network "
+				+ "until they have run there.");
+		String file = quote(CmapSettings.PATH);
+		out.run(Action.on(List.of(name)), String.join("\n", StopNode.PACEMAKER, StopNode.COROSYNC,
+				"systemctl --quiet disable pacemaker corosync",
+				"[ ! -f " + file + " ] || mv --backup=numbered " + file + " " + file + ".removed"));
 		new ShellActions.Require(List.of(leader), entry + "'online=\"true\"|resources_running=\"[1-9]'; }", name
 				+ " is still in the cluster, or may still run services. Stop the cluster there. If it is dead, have it "
 				+ "fenced first.").describe(out);
 	}
 
 	private void run(String lines) {
-		out.script().as(Role.ORDERED, () -> out.run(Action.on(List.of(leader)), lines));
+		out.run(Action.on(List.of(leader)), lines);
 	}
 }

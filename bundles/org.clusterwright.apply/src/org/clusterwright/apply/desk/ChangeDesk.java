@@ -119,7 +119,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	private void useFolder(ClusterChanges changes, Design design) throws IOException {
 		if (folder.isPresent()) {
-			changes.useFolder(folder.get(), design);
+			changes.useFolder(folder.get(), Optional.empty(), design);
 		}
 	}
 

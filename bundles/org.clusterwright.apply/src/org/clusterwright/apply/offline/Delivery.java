@@ -176,7 +176,8 @@ public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> c
 					+ "On each node, run as root in the bundle's folder: " + command;
 		}
 		return "Open change.html in the bundle, which explains each step."
-				+ (hasNext ? "\nOn the node that it names, run as root in the bundle's folder: " + command : "");
+				+ (hasNext ? "\nOn one node, run as root in the export's folder: sh " + cluster().name().value()
+						+ "-site/next.sh" : "");
 	}
 
 	/** The new guests that would boot from an empty disk, because they have nothing to install from. */

@@ -49,8 +49,8 @@ public final class OfflinePlanner {
 		List<String> obstacles = new ArrayList<>();
 		later.errorsBeyond(earlier).stream().map(FoundDesign::refusalOf).forEach(obstacles::add);
 		obstacles.addAll(plan.obstacles());
-		return new ChangeProcedure(BundledChange.scripted(new EarlierVersion(back.parsed(), back.plan()),
-				packing -> new ProcedureDocument(old, design, packing).scripted(plan, Optional.of(wayBack))),
+		return new ChangeProcedure(new BundledChange(new EarlierVersion(back.parsed(), back.plan()),
+				packing -> new ProcedureDocument(old, design, packing).of(plan, Optional.of(wayBack))),
 				obstacles);
 	}
 

@@ -1,5 +1,6 @@
 package org.clusterwright.apply.plan;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,17 @@ final class FileSteps {
 		});
 		if (!files.isEmpty()) {
 			activate(draft.step(StepKind.FILES, "Install files"), files);
+		}
+	}
+
+	void addRenewal() throws IOException {
+		Optional<FileRenewal> renewal = FileRenewal.of(draft);
+		if (renewal.isPresent()) {
+			List<FileChange> files = renewal.get().files();
+			StepBuilder step = draft.step(StepKind.FILES, draft.isRollback() ? "Restore your own files"
+					: "Renew your own files").show(files).add(renewal.get());
+			servers.noteReaders(step, files);
+			step.activated(files);
 		}
 	}
 

@@ -7,13 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.ReleasesByHand;
-import org.clusterwright.apply.act.RestartAfterCopy;
 import org.clusterwright.apply.act.TemporaryStates;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Action;
@@ -30,29 +28,20 @@ import org.clusterwright.core.document.Block;
 import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.document.SiteScript;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
-import org.clusterwright.core.document.TerminalText;
 import org.clusterwright.core.runbook.Headings;
-import org.clusterwright.core.runbook.SiteSteps;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.text.WordList;
 
 /** A plan as a document, for a person who makes the change without SSH. */
 public final class ProcedureDocument {
-	private static final String GOING_BACK = "Going back";
+	private static final String GOING_BACK = BundledChange.GOING_BACK;
 
 	private final Design earlier;
 	private final Design design;
 	private final PackingText packing;
 	private final String onAll;
 	private final DocumentBuilder out = new DocumentBuilder();
-	private final SiteScript script = out.script();
 	private final SuppliedText supplied;
 	/** By their index, the blocks that take the place of those in {@link #out}. */
 	private final Map<Integer, Block> guarded = new HashMap<>();
@@ -65,19 +54,18 @@ public final class ProcedureDocument {
 		supplied = new SuppliedText(earlier, packing.shipment(), out);
 	}
 
-	/** The same, with the steps of a bundle's next.sh. */
-	public ScriptedDocument scripted(ChangePlan plan, Optional<ChangePlan> wayBack) {
-		List<SiteScript.Cue> forward = List.of();
+	public Document of(ChangePlan plan, Optional<ChangePlan> wayBack) {
 		out.chapter("The change");
 		summarize(plan);
 		if (plan.obstacles().isEmpty() && (!plan.steps().isEmpty() || supplied.renews())) {
 			if (supplied.renews()) {
 				out.text(supplied.summary());
 			}
-			askToBegin("The change", 1, plan);
 			if (hasScript()) {
-				out.text("**To make it,** unpack the bundle on each node ([[Unpack and check]]), run `sh next.sh` on "
-						+ RichText.value(leader()) + ", and do what it says.");
+				out.text("**To make it,** run `sh next.sh` from the export on a node, or on a laptop that can log in "
+						+ "to the nodes. It plans the change for the cluster as it is, and guards each step. This "
+						+ "document is for review, and for a site that allows no such login. By hand, nothing guards "
+						+ "the steps but your own checks.");
 			}
 			if (wayBack.filter(back -> !back.obstacles().isEmpty()).isPresent()) {
 				out.warn("This procedure cannot undo the change; [[" + GOING_BACK + "]] says why.");
@@ -93,8 +81,7 @@ public final class ProcedureDocument {
 			installVersion(plan, "");
 			verify(design.nodeNames());
 			compare(new LoadCommand(earlier, design, false), plan.steps());
-			askIfUnwell("Afterwards");
-			forward = script.take();
+			status();
 			out.text("After any change to fencing, power or network, repeat that part of the test plan.");
 			passwords();
 			out.fields("Changed by", "Date");
@@ -107,60 +94,34 @@ public final class ProcedureDocument {
 		guarded.forEach(blocks::set);
 		Document document = new Document("Change procedure for " + design.name(), "From version "
 				+ earlier.cluster().version().value() + " to version " + design.cluster().version().value(), blocks);
-		return new ScriptedDocument(packing.withSealedSecrets(document),
-				siteSteps(document, forward, design.nodeNames()), siteSteps(document, script.take(), stayingNodes()));
+		return packing.withSealedSecrets(document);
 	}
 
 	private boolean hasScript() {
 		return design.software().hasCib() && design.cluster().stack().name().hasSystem();
 	}
 
-	/** @param scripted the nodes that take turns. The way back waits for no new node, which may be dead. */
-	private List<SiteStep> siteSteps(Document document, List<SiteScript.Cue> cues, List<String> scripted) {
-		List<String> nodes = Stream.concat(design.nodeNames().stream(), earlier.nodeNames().stream()).distinct()
-				.toList();
-		return hasScript() ? SiteSteps.of(document, cues, nodes, scripted) : List.of();
-	}
-
 	private List<String> stayingNodes() {
 		return design.nodeNames().stream().filter(earlier.nodeNames()::contains).toList();
-	}
-
-	/** @param first the index of the first block of the summary, which ends with the last one */
-	private void askToBegin(String title, int first, ChangePlan plan) {
-		String effects = plan.steps().stream().map(step -> "\n- " + step.title() + ": " + step.effectText())
-				.collect(Collectors.joining());
-		script.add(SiteStep.of(Kind.ASK, Order.ONCE, design.nodeNames(), "").withTitle(title)
-				.withText(TerminalText.of(blocks().subList(first, blocks().size())) + effects));
-	}
-
-	private void askIfUnwell(String title) {
-		script.add(SiteStep.of(Kind.ASK, Order.ONCE, stayingNodes(), "cluster_is_well").withTitle(title).withText(
-				"Every node should be online and out of standby, every service run, and all replicated disks be "
-						+ "UpToDate; see above. If not, a step may stop a service. Repair that first."));
 	}
 
 	/** A plan without steps leaves the nodes' copies of the CIB alone, but verify.sh reads the version there. */
 	private void installVersion(ChangePlan plan, String option) {
 		if (plan.steps().isEmpty() && design.software().hasCib() && !stayingNodes().isEmpty()
 				&& !design.text(leader(), LiveCib.PATH).equals(earlier.text(leader(), LiveCib.PATH))) {
-			script.as(Role.LOCAL, () -> out.run(Action.on(stayingNodes()),
-					"sh install.sh --live" + option + " --only " + LiveCib.PATH));
+			out.run(Action.on(stayingNodes()), "sh install.sh --live" + option + " --only " + LiveCib.PATH);
 		}
 	}
 
 	private void verify(List<String> nodes) {
-		script.instead(() -> out.run(Action.on(nodes), "sh verify.sh"), SiteStep.of(Kind.ASK, Order.LOCAL,
-				nodes.stream().filter(design.nodeNames()::contains).toList(), "sh verify.sh")
-				.withText("The node is not as the design has it; see above."));
+		out.run(Action.on(nodes), "sh verify.sh");
 	}
 
 	/** @param steps those whose temporary states must have ended */
 	private void compare(LoadCommand load, List<Step> steps) {
 		if (load.to().software().hasCib() && load.to().manages(ManagedPart.RESOURCES)) {
-			script.as(Role.ORDERED, () -> out.run("This compares the cluster's configuration with the design, and "
-					+ "must succeed. " + Action.on(List.of(leader())),
-					load.check(new TemporaryStates(steps).holds(load.to()))));
+			out.run("This compares the cluster's configuration with the design, and must succeed. "
+					+ Action.on(List.of(leader())), load.check(new TemporaryStates(steps).holds(load.to())));
 		}
 	}
 
@@ -169,14 +130,15 @@ public final class ProcedureDocument {
 		Set<String> names = design.software().hasCib() && design.manages(ManagedPart.RESOURCES)
 				? Secrets.namesIn(design.text(leader(), LiveCib.PATH)) : Set.of();
 		if (!names.isEmpty()) {
-			out.text("The cluster keeps the passwords that it has, whatever the bundle carries. To load a new one for "
-					+ "the secret " + WordList.of(names.stream().map(RichText::value).toList()) + ", follow \""
+			out.text((hasScript() ? "`sh next.sh` loads each sealed password that differs from the cluster's, and asks "
+					+ "the fence devices first. " : "") + "By hand, the cluster keeps the passwords that it has. To load "
+					+ "a new one for the secret " + WordList.of(names.stream().map(RichText::value).toList()) + ", follow \""
 					+ Headings.PASSWORD + "\" in the runbook: " + RichText.value(LoadCommand.SCRIPT
 							+ " --replace --new-secret NAME") + " asks the fence devices first.");
 		}
 	}
 
-	/** Changes the blocks that the writer adds, in the document and so in the script. */
+	/** Changes the blocks that the writer adds, in the document. */
 	private void guarding(UnaryOperator<Block> guard, Runnable writer) {
 		int first = blocks().size();
 		writer.run();
@@ -201,36 +163,16 @@ public final class ProcedureDocument {
 		// Images need their engine, and any later step may need what is supplied.
 		int first = IntStream.range(0, steps.size()).filter(i -> steps.get(i).kind() == StepKind.PACKAGES
 				&& steps.get(i).irreversible().isEmpty()).max().orElse(-1) + 1;
-		List<Step> byHand = whileCopying(steps);
-		steps.subList(0, first).forEach(step -> step(step.title(), step, byHand.contains(step)));
+		steps.subList(0, first).forEach(this::step);
 		if (packing.installPrograms().isPresent() || packing.shipment().hasSupplies()) {
 			out.section("Put the rest of the packing list in place");
-			script.as(Role.LOCAL, () -> {
-				packing.installPrograms().ifPresent(command -> out.run(onAll, command));
-				supplied.install();
-				packing.supply(out, onAll);
-			});
+			packing.installPrograms().ifPresent(command -> out.run(onAll, command));
+			supplied.install();
+			packing.supply(out, onAll);
 			out.check(List.of(), "done");
 		}
-		steps.subList(first, steps.size()).forEach(step -> step(step.title(), step, byHand.contains(step)));
+		steps.subList(first, steps.size()).forEach(this::step);
 		supplied.activate("Have the servers read your files", "", stayingNodes());
-	}
-
-	/**
-	 * The steps from the stop of a service for a copy to its start on the new storage. If one fails, a person starts
-	 * the service on its old storage, and the copy is stale. A script that goes on where it was would switch to it.
-	 */
-	private static List<Step> whileCopying(List<Step> steps) {
-		List<Step> found = new ArrayList<>();
-		boolean isCopying = false;
-		for (Step step : steps) {
-			isCopying |= step.actions().stream().anyMatch(RestartAfterCopy.class::isInstance);
-			if (isCopying) {
-				found.add(step);
-			}
-			isCopying &= step.kind() != StepKind.RESOURCES;
-		}
-		return found;
 	}
 
 	private void goingBack(ChangePlan change, ChangePlan plan) {
@@ -247,15 +189,13 @@ public final class ProcedureDocument {
 		out.text("It works from any step at which the change has stopped, and ends what that has set for a while."
 				+ (afterSwitch.isEmpty() ? "" : " Data is copied back only if the cluster has the new storage, which "
 						+ "each of those blocks tests first."));
-		int summary = blocks().size();
 		summarize(plan);
 		if (supplied.renews()) {
 			out.text("It puts back the nodes' earlier versions of your own files.");
 		}
-		askToBegin(GOING_BACK, summary, plan);
 		if (hasScript()) {
-			out.text("To go back, run `sh next.sh --back` on " + RichText.value(leader()) + ", and do what it says. "
-					+ "The rest of this chapter has the same steps for doing by hand.");
+			out.text("If `next.sh` has begun the change, run `sh next.sh --back`. The rest of this chapter is for a "
+					+ "change that was made by hand.");
 		}
 		out.text("A bundle that was exported with `--since` has the earlier files and scripts in its directory `"
 				+ BundledChange.BACK + "`. Run every command there.");
@@ -267,7 +207,6 @@ public final class ProcedureDocument {
 			}
 		}
 		restartNodes(change, plan);
-		askIfUnwell(GOING_BACK);
 		supplied.restore();
 		stepsBack(change, plan, afterSwitch);
 		supplied.activate("Back: Have the servers read your files", "../", stayingNodes());
@@ -277,7 +216,6 @@ public final class ProcedureDocument {
 		compare(new LoadCommand(design, earlier, true),
 				Stream.concat(change.steps().stream(), plan.steps().stream()).toList());
 		status();
-		askIfUnwell("After going back");
 	}
 
 	private ReleasesByHand releases() {
@@ -321,7 +259,6 @@ public final class ProcedureDocument {
 	private void stepsBack(ChangePlan change, ChangePlan back, Optional<AfterSwitch> afterSwitch) {
 		List<Step> steps = back.steps();
 		List<Step> onStorage = afterSwitch.isPresent() ? AfterSwitch.storageSteps(back) : List.of();
-		List<Step> byHand = whileCopying(steps);
 		TemporaryStates left = new TemporaryStates(change.steps());
 		// Without maintenance mode, Pacemaker would fence a node that it knows of and has never seen. With it, a
 		// full stop would leave the services running.
@@ -330,8 +267,7 @@ public final class ProcedureDocument {
 		for (int i = 0; i < steps.size(); i++) {
 			Step step = steps.get(i);
 			guarding(onStorage.contains(step) ? afterSwitch.get()::guard : UnaryOperator.identity(),
-					() -> step("Back: " + step.title(), step, byHand.contains(step) || onStorage.contains(step),
-							() -> actionsBack(step, left)));
+					() -> step("Back: " + step.title(), step, () -> actionsBack(step, left)));
 			if (i == forgotten && left.hasMaintenance()) {
 				out.section("Back: Turn off maintenance mode");
 				releases().endProperty(LiveCib.MAINTENANCE_MODE);
@@ -379,7 +315,7 @@ public final class ProcedureDocument {
 			releases().endProperty(LiveCib.STOP_ALL);
 		}
 		if (!starts.isEmpty()) {
-			script.as(Role.BY_HAND, () -> out.run("On any node:", String.join("\n", starts) + "\n" + CibPush.SETTLE));
+			out.run("On any node:", String.join("\n", starts) + "\n" + CibPush.SETTLE);
 		}
 	}
 
@@ -398,16 +334,8 @@ public final class ProcedureDocument {
 				+ "later command in its directory, and stop at the first that fails. If the bundle is a directory "
 				+ "already, leave out the part that unpacks it.");
 		design.nodeNames().forEach(node -> out.run(Action.on(List.of(node)), "cd /root && " + packing.unpack(node)));
-		if (hasScript()) {
-			out.text("Then run `sh next.sh` on " + RichText.value(leader()) + ", and **do what it says.** It takes all "
-					+ "the steps, and shows the command to type on the next node. After an error or an interruption, "
-					+ "run it again. What follows has the same steps for doing by hand.");
-		}
-		askIfUnwell("Before you begin");
 		if (packing.shipment().collected().isPresent()) {
-			script.instead(() -> packing.check(out, onAll), SiteStep.of(Kind.ASK, Order.LOCAL, design.nodeNames(),
-					"sh check.sh").withText("Something is missing; see above. Go on only if the node gets it in "
-							+ "another way."));
+			packing.check(out, onAll);
 		}
 		status();
 	}
@@ -422,11 +350,11 @@ public final class ProcedureDocument {
 				: "every node is online, nothing has failed, and all replicated disks are `UpToDate`");
 	}
 
-	private void step(String title, Step step, boolean isByHand) {
-		step(title, step, isByHand, () -> step.actions().forEach(action -> action.describe(out)));
+	private void step(Step step) {
+		step(step.title(), step, () -> step.actions().forEach(action -> action.describe(out)));
 	}
 
-	private void step(String title, Step step, boolean isByHand, Runnable actions) {
+	private void step(String title, Step step, Runnable actions) {
 		out.section(title);
 		String effect = "Effect: " + RichText.plain(step.effectText()) + ".";
 		if (step.effect().compareTo(Effect.RESTARTS) >= 0) {
@@ -440,17 +368,7 @@ public final class ProcedureDocument {
 		if (!step.diff().isEmpty()) {
 			out.file("What changes:", step.diff());
 		}
-		if (isByHand) {
-			script.onlyByHand(actions);
-		} else {
-			if (step.effect().compareTo(Effect.RESTARTS) >= 0) {
-				script.add(SiteStep.of(Kind.ASK, Order.ONCE, design.nodeNames(), "")
-						.withText("Effect: " + step.effectText() + ".\n" + String.join("\n", step.notes())));
-			}
-			boolean isLocal = step.kind() == StepKind.PACKAGES && step.irreversible().isEmpty()
-					&& step.effect() == Effect.NONE;
-			script.as(isLocal ? Role.LOCAL : Role.AS_WRITTEN, actions);
-		}
+		actions.run();
 		out.check(List.of(), "done");
 	}
 }

@@ -16,7 +16,6 @@ import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep;
 
 /**
  * Stops the apply unless a test succeeds with the same output on all of its nodes.
@@ -51,11 +50,8 @@ record SameOutput(List<String> nodes, String test, String advice) implements Act
 
 	@Override
 	public void describe(DocumentBuilder out) {
-		out.script().instead(() -> {
-			out.text("This must print the same on each node. Otherwise: "
-					+ RichText.plain(ShellActions.forSite(advice)));
-			out.run(Action.on(nodes), test);
-		}, SiteStep.of(SiteStep.Kind.COMPARE, SiteStep.Order.LOCAL, nodes, test)
-				.withText(ShellActions.forSite(advice)));
+		out.text("This must print the same on each node. Otherwise: "
+				+ RichText.plain(ShellActions.forSite(advice)));
+		out.run(Action.on(nodes), test);
 	}
 }

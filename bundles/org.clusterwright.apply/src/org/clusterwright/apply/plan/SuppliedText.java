@@ -17,10 +17,7 @@ import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.bundle.packing.SuppliedFile;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.stack.Stacks;
@@ -64,7 +61,7 @@ final class SuppliedText {
 	void restore() {
 		if (renews()) {
 			out.section("Back: Restore your own files");
-			out.script().as(Role.LOCAL, () -> run(renewed, "sh ../install.sh --live --previous", earlier.nodeNames()));
+			run(renewed, "sh ../install.sh --live --previous", earlier.nodeNames());
 		}
 	}
 
@@ -92,11 +89,9 @@ final class SuppliedText {
 		out.section(title);
 		if (earlier.software().hasCib()) {
 			String ready = "sh " + bundle + ReadinessScript.NAME;
-			out.script().instead(() -> out.run(Action.on(nodes), ready).check(List.of(), "no resource is `not ready`"),
-					SiteStep.of(Kind.ASK, Order.LOCAL, nodes, ready).withText("A resource is not ready on this node; "
-							+ "see above. If one of your files is the cause, its server would stop at the next step, "
-							+ "and could not start here. Then answer no, and " + (bundle.isEmpty()
-									? "go back at once: sh next.sh --back" : "put the right files in place.")));
+			out.run(Action.on(nodes), ready).check(List.of(), "no resource is `not ready`");
+			out.text("If one of your files is the cause, its server would stop at the next step, and could not start "
+					+ "there. Put the right files in place first.");
 		}
 		Set<String> names = renewed.stream().map(file -> file.item().name()).collect(Collectors.toSet());
 		NeededPaths.of(earlier.cluster(), Stacks.resources(earlier.cluster())).all().stream()
@@ -109,12 +104,10 @@ final class SuppliedText {
 		String restart = "Restart " + resource + " when it suits you, as \"Stop, start or work on a service\" in the "
 				+ "runbook says. Until then, it may go on with the files that it has read.";
 		if (!standard.equals("systemd")) {
-			out.script().instead(() -> out.text(RichText.plain(restart)), SiteStep.of(Kind.OFFER, Order.ONCE, nodes, "")
-					.withTitle("Restart " + resource).withText(restart + " Answer yes if you have done so."));
+			out.text(RichText.plain(restart));
 			return;
 		}
 		String reload = "! systemctl --quiet is-active " + quote(type) + " || systemctl reload " + quote(type);
-		out.script().instead(() -> out.run(Action.on(nodes), reload).text("If it cannot reload: "
-				+ RichText.plain(restart)), SiteStep.of(Kind.ASK, Order.LOCAL, nodes, reload).withText(restart));
+		out.run(Action.on(nodes), reload).text("If it cannot reload: " + RichText.plain(restart));
 	}
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.client.ClientLog;
 import org.clusterwright.apply.client.ClientOptions;
+import org.clusterwright.apply.nodes.BundleUpload;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
@@ -104,7 +105,7 @@ public final class PlanRun {
 	private Map<String, String> uploads() throws IOException {
 		Design design = proposal.design();
 		Map<String, String> scripts = new HashMap<>();
-		for (Bundle bundle : BundleExport.installers(design.parsed(), design.plan())) {
+		for (Bundle bundle : BundleExport.installers(design.parsed(), design.plan(), Optional.empty())) {
 			scripts.put(bundle.top(), BundleUpload.script(bundle, Scripts.STATE + "/bundle")
 					+ design.practice().map(p -> Scripts.print(p.preparation(bundle.top())) + " | sh\n").orElse(""));
 		}

@@ -22,6 +22,7 @@ public record Check(List<Precondition> preconditions) implements Action {
 
 	@Override
 	public void describe(DocumentBuilder out) {
-		preconditions.forEach(condition -> out.check(List.of(), RichText.plain(condition.text())));
+		preconditions.forEach(condition -> out.check(List.of(), RichText.plain(condition.text()) + "; see "
+				+ RichText.value(condition.showCommand())));
 	}
 }

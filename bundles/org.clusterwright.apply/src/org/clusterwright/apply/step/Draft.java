@@ -41,13 +41,15 @@ public final class Draft {
 	 * @param leftFiles  the paths whose files the services may go on without
 	 * @param isEstimate whether an offline plan stands for an apply, and not for a change without SSH
 	 * @param collected      the folder from which the nodes get packages, images and files
+	 * @param renewing   the design for which that folder also replaces the user's own files
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, boolean isEstimate,
-			Optional<CollectedItems> collected) {
+			Optional<CollectedItems> collected, Optional<Design> renewing) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
-			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty());
+			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty(),
+					Optional.empty());
 		}
 
 		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
@@ -57,22 +59,22 @@ public final class Draft {
 
 		public Inputs asReadBack() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, isEstimate,
-					collected);
+					collected, renewing);
 		}
 
 		public Inputs leavingFiles(List<String> paths) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, isEstimate,
-					collected);
+					collected, renewing);
 		}
 
 		public Inputs asEstimate() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, true,
-					collected);
+					collected, renewing);
 		}
 
-		public Inputs with(Optional<CollectedItems> folder) {
+		public Inputs with(Optional<CollectedItems> folder, Optional<Design> renewed) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles,
-					isEstimate, folder);
+					isEstimate, folder, renewed);
 		}
 	}
 
@@ -126,6 +128,10 @@ public final class Draft {
 
 	public Optional<CollectedItems> collected() {
 		return inputs.collected();
+	}
+
+	public Optional<Design> renewingDesign() {
+		return inputs.renewing();
 	}
 
 	public ClusterState state() {
@@ -387,7 +393,7 @@ public final class Draft {
 		return List.copyOf(fullStopReasons);
 	}
 
-	List<String> installOptions(String... more) {
+	public List<String> installOptions(String... more) {
 		List<String> options = new ArrayList<>(List.of("--live"));
 		options.addAll(List.of(more));
 		if (isSimulated()) {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.SurveyedNode;
+import org.clusterwright.core.bundle.packing.PackingItem;
+import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.core.output.write.SecretSource;
@@ -105,7 +107,7 @@ public final class FileComparison {
 				+ "\\.conf|drbd\\.d/global_common\\.conf|sysconfig/(nfs|network|ip6?tables)|.*/pg_hba\\.conf)")) {
 			return false;
 		}
-		if (FileKind.of(path) == FileKind.SBD) {
+		if (FileKind.of(path) == FileKind.SBD || isUsersOwn(path)) {
 			return false;
 		}
 		// No design installs a link, so this one was there before, or has been put back.
@@ -117,6 +119,12 @@ public final class FileComparison {
 		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f.content().text())
 				.equals(f.content().text())).isPresent() || node.isFromBundle(path)
 				&& !(earlier.orElse(null) instanceof NativeFile.Patch);
+	}
+
+	/** A bundle installs such a file as it does the design's, but no design generates it. */
+	private boolean isUsersOwn(String path) {
+		return PackingList.of(design.cluster(), design.plan()).of(PackingItem.Kind.FILE).stream()
+				.anyMatch(item -> (path + "/").startsWith(item.name().replaceFirst("/?$", "/")));
 	}
 
 	private Optional<FileChange> compare(SurveyedNode node, NativeFile file, boolean isNew) {

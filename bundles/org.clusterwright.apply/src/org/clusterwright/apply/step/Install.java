@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteScript;
 import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**
@@ -67,6 +66,11 @@ public record Install(List<FileChange> files, List<String> options) implements A
 			done
 			""";
 
+	/** The commands that keep the versions which are in effect, and so make the files pending. */
+	public static String keep(List<FileChange> files) {
+		return KEEP.formatted(paths(files), Scripts.STATE);
+	}
+
 	/** Puts back the versions that are still in effect, where a node has kept one. */
 	public static void undo(Site site, String node, List<FileChange> files) throws IOException {
 		List<FileChange> own = byNode(files).get(node);
@@ -97,7 +101,7 @@ public record Install(List<FileChange> files, List<String> options) implements A
 					.map(file -> " --reset-rights " + quote(file.path())).collect(Collectors.joining());
 			String command = command(own, (secrets.isEmpty() ? " --yes" : " --yes --secrets -") + resets);
 			// What install.sh advises is what the next actions do.
-			site.run(node, KEEP.formatted(paths(own), Scripts.STATE) + removal(own, Scripts.STATE + "/removed")
+			site.run(node, keep(own) + removal(own, Scripts.STATE + "/removed")
 					+ (command.isEmpty() ? "" : Scripts.print(secrets) + " | " + command + " > /dev/null"));
 			return node;
 		};
@@ -115,8 +119,7 @@ public record Install(List<FileChange> files, List<String> options) implements A
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		byNode(files).forEach((node, own) -> nodes
 				.computeIfAbsent(removal(own, "/root/removed") + command(own, ""), _ -> new ArrayList<>()).add(node));
-		out.script().as(SiteScript.Role.LOCAL,
-				() -> nodes.forEach((commands, where) -> out.run(Action.on(where), commands)));
+		nodes.forEach((commands, where) -> out.run(Action.on(where), commands));
 	}
 
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */

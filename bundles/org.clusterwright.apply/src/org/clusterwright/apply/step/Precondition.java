@@ -28,6 +28,16 @@ public interface Precondition {
 		return 4;
 	}
 
+	/** For a written procedure, the command that shows whether it holds. */
+	default String showCommand() {
+		return switch (code()) {
+			case QUORUM_LOSS, CANNOT_RETURN -> "corosync-quorumtool -s";
+			case LAST_COPY, STALE_COPY, NOT_IN_SYNC -> "drbdadm status";
+			case STORAGE, FILES_LEFT -> "lsblk -o NAME,SIZE,FSTYPE,PARTLABEL,MOUNTPOINT";
+			default -> "crm_mon -1 -rfA";
+		};
+	}
+
 	/** Whether further looks would only prolong an outage. */
 	default boolean isHopeless(ClusterState state) {
 		return false;

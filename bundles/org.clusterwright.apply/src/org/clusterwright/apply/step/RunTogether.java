@@ -8,7 +8,6 @@ import java.util.Map;
 
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteScript;
 
 /** Runs each node's own commands, all at the same time: DRBD's first start waits for the peers. */
 public record RunTogether(Risk risk, Map<String, String> commands, Effect effect) implements Action {
@@ -31,12 +30,10 @@ public record RunTogether(Risk risk, Map<String, String> commands, Effect effect
 		Map<String, List<String>> nodes = new LinkedHashMap<>();
 		commands.forEach((node, lines) -> nodes
 				.computeIfAbsent(ShellLines.askingForDisks(lines), _ -> new ArrayList<>()).add(node));
-		out.script().as(SiteScript.Role.TOGETHER, () -> {
-			if (nodes.size() > 1) {
-				out.text("Start these at about the same time.");
-			}
-			nodes.forEach((lines, where) -> out.run(Action.on(where),
-					lines.contains("\n") || lines.contains("exit 1") ? "(\nset -e\n" + lines + "\n)" : lines));
-		});
+		if (nodes.size() > 1) {
+			out.text("Start these at about the same time.");
+		}
+		nodes.forEach((lines, where) -> out.run(Action.on(where),
+				lines.contains("\n") || lines.contains("exit 1") ? "(\nset -e\n" + lines + "\n)" : lines));
 	}
 }

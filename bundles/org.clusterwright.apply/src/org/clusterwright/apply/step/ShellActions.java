@@ -14,8 +14,6 @@ import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.model.text.ShellQuote;
 
 /** The actions that are plain shell commands. All run on their nodes at the same time. */
 public final class ShellActions {
@@ -120,11 +118,8 @@ public final class ShellActions {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.script().instead(() -> {
-				out.text("Wait until " + RichText.plain(what) + ". Then this prints `ok`.");
-				out.run(Action.on(nodes), test + " && echo ok");
-			}, SiteStep.run(SiteStep.Order.ORDERED, nodes, "await " + patience.toSeconds() + " "
-					+ ShellQuote.single(test)).withText("Waiting until " + what + "."));
+			out.text("Wait until " + RichText.plain(what) + ". Then this prints `ok`.");
+			out.run(Action.on(nodes), test + " && echo ok");
 		}
 	}
 
@@ -151,11 +146,8 @@ public final class ShellActions {
 
 		@Override
 		public void describe(DocumentBuilder out) {
-			out.script().instead(() -> {
-				out.text("This must print `ok`. Otherwise: " + RichText.plain(forSite(advice)));
-				out.run(Action.on(nodes), test + " && echo ok");
-			}, SiteStep.run(SiteStep.Order.LOCAL, nodes, "insist " + ShellQuote.single(test) + " "
-					+ ShellQuote.single(forSite(advice))));
+			out.text("This must print `ok`. Otherwise: " + RichText.plain(forSite(advice)));
+			out.run(Action.on(nodes), test + " && echo ok");
 		}
 	}
 }

@@ -33,7 +33,7 @@ public record Bundle(String top, List<BundleEntry> entries) {
 	}
 
 	/** The sum of its sums: another one when anything in it is. */
-	String sha256() {
+	public String sha256() {
 		return entries.stream().filter(e -> e.path().equals(SUMS)).findFirst().orElseThrow().sha256();
 	}
 

@@ -62,7 +62,7 @@ public record BundleEntry(String path, int mode, long size, String sha256, Conte
 	}
 
 	/** @throws IOException also when a file of the user's is not what it was when its sum was taken */
-	void writeTo(OutputStream out, ReadFiles read) throws IOException {
+	public void writeTo(OutputStream out, ReadFiles read) throws IOException {
 		switch (content) {
 			case Content.Bytes b -> out.write(b.bytes());
 			case Content.OnDisk d -> read.copy(this, d.file(), out);

@@ -15,14 +15,10 @@ public final class SiteScript {
 		READ,
 		/** It shows each section that has commands or boxes, and waits until a person has done it. */
 		BY_HAND,
-		/** It runs the commands in order, and has a person confirm all else. */
-		AS_WRITTEN,
 		/** It runs the commands with {@link SiteStep.Order#LOCAL}. Their exit codes stand for the boxes. */
 		LOCAL,
 		/** The same with {@link SiteStep.Order#ORDERED}. */
-		ORDERED,
-		/** The same with {@link SiteStep.Order#TOGETHER}. */
-		TOGETHER
+		ORDERED
 	}
 
 	/** A note that stands before the block with this index. */
@@ -67,16 +63,6 @@ public final class SiteScript {
 		if (!step.commands().isEmpty()) {
 			cues.add(new StepCue(blockCount.getAsInt(), step));
 		}
-	}
-
-	/** Leaves all that the writer adds to a person, whatever roles and steps the writer gives. */
-	public void onlyByHand(Runnable writer) {
-		Role outer = role;
-		change(Role.BY_HAND);
-		int kept = cues.size();
-		writer.run();
-		cues.subList(kept, cues.size()).clear();
-		change(outer);
 	}
 
 	/** The cues since the last call. */

@@ -171,7 +171,9 @@ public final class NetworkChapter {
 		Optional<EffectiveNetwork> network = site.cluster().hostNames().network(site.first(), site.first().hostName().value()).or(site.cluster().networks()::clusterNetwork);
 		out.text("The cluster must work when DNS does not, so `/etc/hosts` lists every name it needs. Each node's host name must resolve to its address on "
 				+ network.map(n -> "the " + RichText.plain(n.title())).orElse("the cluster's network") + ".");
-		out.run(site.onAll(), "getent hosts " + site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" ")));
+		// Asked for any address, systemd's module gives a node one of IPv6 for its own name.
+		boolean isV6 = network.filter(net -> site.address(site.first(), net).contains(":")).isPresent();
+		out.run(site.onAll(), "getent " + (isV6 ? "ahostsv6 " : "ahostsv4 ") + site.nodes().stream().map(n -> ShellWords.quote(n.hostName().value())).collect(Collectors.joining(" ")) + " | grep STREAM");
 		network.ifPresent(net -> out.expect("The lines must begin with:", RunbookCluster.lines(site.nodes().stream().map(n -> site.address(n, net)).toList())));
 		out.check(site.boxes(), "the addresses match");
 	}

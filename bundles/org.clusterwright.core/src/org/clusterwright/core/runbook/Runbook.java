@@ -22,8 +22,8 @@ public final class Runbook {
 		DocumentBuilder out = new DocumentBuilder();
 		Document document = write(site, out);
 		List<SiteStep> steps = site.cluster().stack().name().family() != StackFamily.PACEMAKER ? List.of()
-				: SiteSteps.of(document, out.script().take(), site.nodeNames(), site.nodeNames());
-		return new ScriptedDocument(document, steps, List.of());
+				: SiteSteps.of(document, out.script().take(), site.nodeNames());
+		return new ScriptedDocument(document, steps);
 	}
 
 	private static Document write(RunbookCluster site, DocumentBuilder out) {

@@ -19,7 +19,6 @@ import org.clusterwright.core.document.TerminalText;
 /** Makes the steps of a bundle's next.sh from a procedure and the cues that were noted while it was written. */
 public final class SiteSteps {
 	private final List<String> nodes;
-	private final List<String> withBundles;
 	private final List<SiteStep> steps = new ArrayList<>();
 	/** The blocks that the next question shows. */
 	private final List<Block> shown = new ArrayList<>();
@@ -28,18 +27,12 @@ public final class SiteSteps {
 	private Role role = Role.READ;
 	private Optional<RunbookStep> previous = Optional.empty();
 
-	private SiteSteps(List<String> nodes, List<String> withBundles) {
+	private SiteSteps(List<String> nodes) {
 		this.nodes = nodes;
-		this.withBundles = withBundles;
 	}
 
-	/**
-	 * @param nodes       all that the procedure names
-	 * @param withBundles those that have next.sh; the work on the others is left to a person
-	 */
-	public static List<SiteStep> of(Document document, List<SiteScript.Cue> cues, List<String> nodes,
-			List<String> withBundles) {
-		SiteSteps made = new SiteSteps(nodes, withBundles);
+	public static List<SiteStep> of(Document document, List<SiteScript.Cue> cues, List<String> nodes) {
+		SiteSteps made = new SiteSteps(nodes);
 		int next = 0;
 		for (SiteScript.Cue cue : cues) {
 			for (; next < cue.block(); next++) {
@@ -64,9 +57,6 @@ public final class SiteSteps {
 			isQuestionDue |= block instanceof Block.Commands || block instanceof Block.Checks;
 		} else if (block instanceof Block.Commands commands && role != Role.READ) {
 			run(commands);
-		} else if (role == Role.AS_WRITTEN) {
-			shown.add(block);
-			isQuestionDue = true;
 		}
 	}
 
@@ -75,7 +65,6 @@ public final class SiteSteps {
 		previous = Optional.of(typed);
 		Order order = !typed.onEach() && typed.nodes().size() > 1 ? Order.ONCE : switch (role) {
 			case LOCAL -> Order.LOCAL;
-			case TOGETHER -> Order.TOGETHER;
 			default -> Order.ORDERED;
 		};
 		// Most captions only say where to type.
@@ -87,7 +76,7 @@ public final class SiteSteps {
 		if (isQuestionDue) {
 			// Boxes that follow no command are the guards of the next one, and need the cluster's state before them.
 			String look = shown.getFirst() instanceof Block.Checks ? "show_cluster && false" : "";
-			steps.add(SiteStep.of(Kind.ASK, Order.ONCE, withBundles, look).withTitle(title)
+			steps.add(SiteStep.of(Kind.ASK, Order.ONCE, nodes, look).withTitle(title)
 					.withText(TerminalText.of(shown)));
 		}
 		shown.clear();
@@ -96,22 +85,7 @@ public final class SiteSteps {
 
 	private void add(SiteStep given) {
 		ask();
-		SiteStep step = given.title().isEmpty() ? given.withTitle(title) : given;
-		Map<String, String> own = new LinkedHashMap<>(step.commands());
-		own.keySet().retainAll(withBundles);
-		if (!own.isEmpty()) {
-			append(step.withCommands(own));
-		}
-		if (step.order() != Order.ONCE || own.isEmpty()) {
-			step.nodes().stream().filter(node -> !own.containsKey(node)).forEach(node -> leaveToPerson(step, node));
-		}
-	}
-
-	private void leaveToPerson(SiteStep step, String node) {
-		String lines = step.commands().get(node) + (step.kind() == Kind.REBOOT ? "\nreboot" : "");
-		String text = step.text() + "\n" + node + " has no new bundle. Run this there, in the directory of its "
-				+ "earlier one:\n" + lines.strip().indent(4);
-		steps.add(SiteStep.of(Kind.ASK, Order.ONCE, withBundles, "").withTitle(step.title()).withText(text.strip()));
+		append(given.title().isEmpty() ? given.withTitle(title) : given);
 	}
 
 	private void append(SiteStep step) {

@@ -58,7 +58,16 @@ public record AdvisedCommand(String verb, String cluster, List<String> words) {
 
 	/** Safe to paste into a shell, although names come from the nodes. */
 	public String line() {
-		return Stream.concat(Stream.of("clusterwright", verb, cluster), words.stream())
+		return line("clusterwright", verb, cluster);
+	}
+
+	/** The same as a call of a bundle's next.sh, which knows its cluster. */
+	public String lineThrough(String script) {
+		return line("sh", script, verb);
+	}
+
+	private String line(String... start) {
+		return Stream.concat(Stream.of(start), words.stream())
 				.map(word -> word.replaceAll("\\p{C}", "?"))
 				.map(word -> AsciiWords.isWord(word, "_./:@%+=,-") ? word : ShellQuote.single(word))
 				.collect(Collectors.joining(" "));

@@ -8,6 +8,7 @@ import org.clusterwright.apply.offline.Delivery;
 import org.clusterwright.core.bundle.export.BundleRequest;
 import org.clusterwright.core.bundle.export.BundleTime;
 import org.clusterwright.core.bundle.export.EarlierSource;
+import org.clusterwright.core.bundle.export.SiteFolder;
 import org.clusterwright.core.bundle.export.VersionFolders;
 import org.clusterwright.core.files.IoMessages;
 import org.clusterwright.ui.Messages;
@@ -147,7 +148,8 @@ public final class ExportWizard extends Wizard implements IExportWizard {
 		try {
 			request = new BundleRequest(file().getName(), delivery.design(), delivery.plan(), target.nodes(),
 					target.format(), new VersionFolders(target.directory()).next(version), packing.fields().folder(),
-					secrets.seal(), secrets.signer(), BundleTime.of(System.getenv(), version));
+					secrets.seal(), secrets.signer(), BundleTime.of(System.getenv(), version), Optional.empty())
+					.with(SiteFolder.withProgram(System.getenv()));
 		} catch (IllegalArgumentException e) {
 			packing.setErrorMessage(e.getMessage());
 			return false;

@@ -106,7 +106,7 @@ record Answers(Design design, ClusterState state, Shells shells) {
 	static Document procedure(ChangePlan plan, Design earlier, Design design) {
 		Shipment nothing = Shipment.empty(design.cluster(), new PackingList(List.of()));
 		return new ProcedureDocument(earlier, design, new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ))
-				.scripted(plan, Optional.empty()).document();
+				.of(plan, Optional.empty());
 	}
 
 	static void assertAccepted(ChangePlan plan) {

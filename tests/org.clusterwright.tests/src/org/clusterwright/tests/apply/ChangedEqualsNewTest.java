@@ -264,7 +264,7 @@ class ChangedEqualsNewTest {
 		ChangePlan plan = plan(earlier, design, false);
 		Document procedure = new ProcedureDocument(earlier, design,
 				Manuals.site(design.cluster(), design.plan()).packing())
-				.scripted(plan, Optional.of(plan(design, earlier, true))).document();
+				.of(plan, Optional.of(plan(design, earlier, true)));
 		assertHas(procedure.blocks().toString(), "pdu1 into rack port 4", "pdu1 into rack port 3");
 
 		Draft.Inputs inputs = new Draft.Inputs(design, Optional.of(earlier), OfflineState.of(earlier, design),

@@ -62,7 +62,8 @@ class CollectedStepsTest {
 			nodes.add(SurveyedNode.of(name, all));
 		}
 		return ChangePlanner.plan(new Draft.Inputs(design, Optional.of(earlier), new ClusterState(nodes, Map.of()),
-				SecretSource.NONE, true, false).with(Optional.of(collected)), Optional.empty()).plan();
+				SecretSource.NONE, true, false).with(Optional.of(collected), Optional.empty()),
+				Optional.empty()).plan();
 	}
 
 	@Test

@@ -163,7 +163,7 @@ class FolderLinksTest {
 			cli(command).assertExit(0).assertSays(expand("U leads to @/open/key"));
 		}
 		Draft.Inputs inputs = new Draft.Inputs(DESIGN, Optional.of(DESIGN), OfflineState.of(DESIGN, DESIGN),
-				SecretSource.NONE, true, false).with(Optional.of(read()));
+				SecretSource.NONE, true, false).with(Optional.of(read()), Optional.empty());
 		assertEquals(List.of(expand("The link @/kit/U leads to @/open/key, outside the folder.")),
 				ChangePlanner.plan(inputs, Optional.empty()).plan().warnings());
 	}

@@ -7,11 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
+import org.clusterwright.apply.nodes.BundleUpload;
 import org.clusterwright.apply.nodes.Sections;
 import org.clusterwright.apply.plan.BuildProbe;
-import org.clusterwright.apply.run.BundleUpload;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.apply.step.ChangePlan;
@@ -40,7 +41,8 @@ final class PrivateNode {
 		if (design.cluster().stack().name().toString().startsWith("el")) {
 			Files.createSymbolicLink(root.resolve("bin/sh"), Path.of("/bin/bash"));
 		}
-		Tool.run(root, Map.of(), BundleUpload.script(BundleExport.installers(design.parsed(), design.plan()).getFirst(),
+		Tool.run(root, Map.of(), BundleUpload.script(
+				BundleExport.installers(design.parsed(), design.plan(), Optional.empty()).getFirst(),
 				root + "/bundle"), "sh", "-e").assertOk();
 	}
 

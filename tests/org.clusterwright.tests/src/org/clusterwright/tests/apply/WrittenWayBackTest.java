@@ -13,12 +13,9 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.apply.offline.OfflinePlanner;
 import org.clusterwright.apply.state.Design;
-import org.clusterwright.core.bundle.BundleFormat;
-import org.clusterwright.core.bundle.packing.PackingList;
-import org.clusterwright.core.bundle.packing.PackingText;
-import org.clusterwright.core.bundle.packing.Shipment;
-import org.clusterwright.core.document.ScriptedDocument;
-import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.bundle.packing.BundledChange;
+import org.clusterwright.core.runbook.RunbookSection;
+import org.clusterwright.core.runbook.RunbookStep;
 import org.clusterwright.model.text.ShellQuote;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
@@ -41,8 +38,7 @@ class WrittenWayBackTest {
 
 	@Test
 	void fromANewNodeThatMayBeDead() throws IOException {
-		ScriptedDocument procedure = goBack(TWO, THREE, "three");
-		assertTrue(procedure.back().stream().noneMatch(step -> step.nodes().contains("three")));
+		Procedure procedure = goBack(TWO, THREE, "three");
 		assertEquals("sh steps/60-load-cib.sh --check --undo 3 --ended cluster:maintenance-mode",
 				check(procedure.back()));
 		assertEquals("sh steps/60-load-cib.sh --check --since 3 --ended cluster:maintenance-mode",
@@ -79,44 +75,48 @@ class WrittenWayBackTest {
 				.endsWith("--ended cluster:stop-all-resources"));
 	}
 
-	private static String check(List<SiteStep> steps) {
-		SiteStep check = steps.stream().filter(step -> step.commands().getOrDefault("one", "").contains("--check "))
+	private record Procedure(List<RunbookStep> steps, List<RunbookStep> back) {
+	}
+
+	private static String check(List<RunbookStep> steps) {
+		return steps.stream().flatMap(step -> step.lines().stream()).filter(line -> line.contains("--check "))
 				.findAny().orElseThrow();
-		assertEquals(SiteStep.Kind.RUN, check.kind(), "no answer gets past it");
-		return check.commands().get("one");
 	}
 
 	/** @param dead a new node, which is dead when the way back begins */
-	private ScriptedDocument goBack(String before, String after, String dead) throws IOException {
+	private Procedure goBack(String before, String after, String dead) throws IOException {
 		Design earlier = SimulatedCluster.design(before);
 		Design later = SimulatedCluster.design(after);
-		ScriptedDocument procedure = OfflinePlanner
-				.procedure(Designs.LANGUAGE, earlier.parsed(), later.parsed()).change().scripted()
-				.apply(new PackingText(later.cluster(),
-						Shipment.empty(later.cluster(), new PackingList(List.of())), BundleFormat.TAR_GZ));
-		List<String> there = commands(procedure.steps());
+		List<RunbookSection> sections = RunbookSection.of(OfflinePlanner.procedure(Designs.LANGUAGE, earlier.parsed(),
+				later.parsed()).document(later.cluster(), later.plan()), List.of("one", "two", "three"));
+		Procedure procedure = new Procedure(steps(sections, false), steps(sections, true));
+		List<String> there = commands(procedure.steps(), "");
 		StringBuilder script = new StringBuilder(Designs.read("testdata/written-changes/model.sh"));
 		for (int count = 0; count <= there.size(); count++) {
 			script.append("begin " + count + " " + String.join(" ", earlier.nodeNames()) + "\n")
 					.append(String.join("", there.subList(0, count))).append("turn_back " + dead + "\n")
-					.append(String.join("", commands(procedure.back()))).append("finish\n");
+					.append(String.join("", commands(procedure.back(), dead))).append("finish\n");
 		}
 		Files.writeString(directory.resolve("run.sh"), script);
 		assertEquals("", Tool.run(directory, "bash", "run.sh").assertOk().output());
 		return procedure;
 	}
 
-	/** What is left to a person on a node without a bundle is taken as done there. */
-	private static List<String> commands(List<SiteStep> steps) {
+	private static List<RunbookStep> steps(List<RunbookSection> sections, boolean isBack) {
+		return sections.stream().filter(section -> section.chapter().equals(BundledChange.GOING_BACK) == isBack)
+				.flatMap(section -> section.steps().stream()).toList();
+	}
+
+	/** The procedure says to leave out the commands that stop the cluster on a dead node, and no others. */
+	private static List<String> commands(List<RunbookStep> steps, String dead) {
 		List<String> commands = new ArrayList<>();
-		for (SiteStep step : steps) {
-			step.commands().entrySet().stream().limit(step.order() == SiteStep.Order.ONCE ? 1 : Long.MAX_VALUE)
-					.filter(own -> step.kind() == SiteStep.Kind.RUN && MODELED.matcher(own.getValue()).find())
-					.forEach(own -> commands
-							.add("on " + own.getKey() + " " + ShellQuote.single(own.getValue()) + "\n"));
-			Pattern.compile("(?s)(\\S+) has no new bundle.*earlier one:\n(.*)").matcher(step.text()).results()
-					.filter(found -> MODELED.matcher(found.group(2)).find()).forEach(found -> commands
-							.add("on " + found.group(1) + " " + ShellQuote.single(found.group(2)) + "\n"));
+		for (RunbookStep step : steps) {
+			// A person goes on only after "ok".
+			String lines = String.join("\n", step.lines()).replace(" && echo ok", "");
+			if (MODELED.matcher(lines).find() && !(step.nodes().equals(List.of(dead)) && lines.contains(".removed"))) {
+				step.nodes().stream().limit(step.onEach() ? Long.MAX_VALUE : 1)
+						.forEach(node -> commands.add("on " + node + " " + ShellQuote.single(lines) + "\n"));
+			}
 		}
 		return commands;
 	}

@@ -117,8 +117,7 @@ class EveryStepLawTest {
 		Design design = change.after();
 		Shipment nothing = Shipment.empty(design.cluster(), new PackingList(List.of()));
 		return new ProcedureDocument(change.before(), design,
-				new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ)).scripted(change.plan(), back)
-				.document()
+				new PackingText(design.cluster(), nothing, BundleFormat.TAR_GZ)).of(change.plan(), back)
 				.blocks();
 	}
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NextScriptTest {
 	private static final List<String> BOTH = List.of("n1", "n2");
 	private static final List<String> FIRST = List.of("n1");
-	private static final String COMPLETE = "The change is complete";
+	private static final String COMPLETE = "All steps are done";
 	private static final long SEED = Long.getLong("seed", 1);
 
 	@TempDir
@@ -45,7 +45,7 @@ class NextScriptTest {
 
 	private void export(SiteStep... steps) throws IOException {
 		site = new SiteNodes(root, 2);
-		site.exportChange(List.of(steps), List.of(step(Order.ORDERED, BOTH, "undo")));
+		site.exportBuild(List.of(steps));
 	}
 
 	private String script(String node) {
@@ -65,7 +65,7 @@ class NextScriptTest {
 			Order order = List.of(Order.LOCAL, Order.ORDERED, Order.ONCE).get(random.nextInt(3));
 			steps.add(SiteStep.run(order, nodes, (random.nextBoolean() ? kill : "") + note("" + i)));
 		}
-		site.exportChange(steps, List.of());
+		site.exportBuild(steps);
 		site.follow("n1", "", COMPLETE);
 
 		List<String> log = site.log();
@@ -92,9 +92,10 @@ class NextScriptTest {
 		export(step(Order.ORDERED, BOTH, "a"), step(Order.ORDERED, BOTH, "b"));
 		Shellcheck.assertClean(root.resolve("out/n1/next.sh"));
 		site.assertOnlySays(1, "n2", script("n1"), "this bundle is for n1, but this machine is n2");
-		site.assertOnlySays(3, "n2", script("n2"), "It is not this node's turn, and nothing was changed. Begin on n1");
+		site.next("n2", "", "");
+		site.assertOnlySays(3, "n2", script("n2"), "It is not this node's turn yet. Run this on n1");
 		site.assertOnlySays(0, "n2", script("n2") + " --list", "[ ] 2. b");
-		site.shell("cp -r out/n1 copy; echo >> copy/next/change");
+		site.shell("cp -r out/n1 copy; echo >> copy/next/build");
 		site.assertOnlySays(1, "n1", "sh ~/copy/next.sh", "the bundle is damaged");
 
 		String code = SiteNodes.code(site.next("n1", "", YES));
@@ -110,21 +111,13 @@ class NextScriptTest {
 	@Test
 	void aBuildLeavesAClusterWithServicesAlone() throws IOException {
 		export(step(Order.ORDERED, BOTH, "a"));
+		site.run("n2", "sh " + site.bundle("n2") + "/install.sh --yes", "").assertOk();
 		site.shell("mkdir -p n1/var/lib/pacemaker/cib; printf '<cib>\\n<primitive id=\"a\"\\n class=\"ocf\"/></cib>' "
 				+ "> n1/var/lib/pacemaker/cib/cib.xml");
 		site.assertOnlySays(1, "n1", script("n1") + " --build", "has its services already");
 		site.assertOnlySays(3, "n2", script("n2") + " --build", "The build starts over");
 		site.shell("sed -i 's/cluster_name: c/&2/' n2/etc/corosync/corosync.conf");
 		site.assertOnlySays(1, "n2", script("n2") + " --build", "belongs to another cluster");
-	}
-
-	@Test
-	void aNodeThatIsNotAsTheEarlierDesignNeedsAYes() throws IOException {
-		export(step(Order.ORDERED, BOTH, "a"));
-		site.shell("echo '# by hand' >> n1/etc/corosync/corosync.conf");
-		site.assertOnlySays(3, "n1", script("n1"), "corosync.conf differs");
-		site.shell("rm n1/etc/corosync/corosync.conf");
-		site.assertOnlySays(1, "n1", script("n1"), "this node is not part of it");
 	}
 
 	@Test
@@ -145,31 +138,6 @@ class NextScriptTest {
 		export(SiteStep.run(Order.ORDERED, FIRST, "(\nset -e\nfalse\n" + note("a") + "\n)"));
 		assertEquals(1, site.next("n1", "", YES).exit());
 		assertEquals(List.of(), site.log());
-	}
-
-	@Test
-	void anUnfinishedRunIsKeptWhileTheClusterIsDownAndRefusedOnALaterVersion() throws IOException {
-		export(SiteStep.run(Order.ORDERED, FIRST, "test -e ~/mended"));
-		assertEquals(1, site.next("n1", "", YES).exit());
-		site.standIn("cibadmin", "exit 102");
-		site.assertOnlySays(1, "n1", script("n1") + " --back", "Pacemaker does not answer here");
-		site.standIn("cibadmin", "");
-		site.shell("touch mended; sed -i 's/ epoch=\"1\"/ epoch=\"3\"/' n1/etc/pacemaker/cib.xml");
-		site.assertOnlySays(1, "n1", script("n1") + " --back", "later than this bundle");
-		site.assertOnlySays(1, "n1", script("n1"), "later than this bundle");
-	}
-
-	@Test
-	void aWayBackThatStartsTheClusterBeginsWhileAnUnfinishedChangeHasItDown() throws IOException {
-		site = new SiteNodes(root, 2);
-		site.exportChange(List.of(step(Order.ORDERED, FIRST, "a"), SiteStep.run(Order.ORDERED, FIRST, "false")),
-				List.of(SiteStep.run(Order.ORDERED, FIRST, "systemctl start pacemaker")));
-		site.standIn("cibadmin", "exit 102");
-		site.assertOnlySays(1, "n1", script("n1") + " --back", "Pacemaker does not answer here");
-		site.standIn("cibadmin", "");
-		assertEquals(1, site.next("n1", "", YES).exit());
-		site.standIn("cibadmin", "exit 102");
-		site.follow("n1", "--back", "The change is undone");
 	}
 
 	@Test
@@ -249,27 +217,40 @@ class NextScriptTest {
 	}
 
 	@Test
-	void theWayBackAndASecondAttemptTakeNoEarlierCode() throws IOException {
-		export(step(Order.ORDERED, BOTH, "a"));
-		String code = SiteNodes.code(site.next("n1", "", YES));
-		site.follow("n2", code, COMPLETE);
-		site.assertOnlySays(3, "n2", script("n2") + " --back", "Begin on n1: " + script("n1") + " --back");
-		site.follow("n1", "--back", "The change is undone");
-		site.assertOnlySays(1, "n2", script("n2") + " " + code, "this code is of an earlier run");
-		site.assertOnlySays(0, "n2", script("n2"), "The change is undone");
-		site.follow("n1", "--again", COMPLETE);
-		assertEquals(List.of("a n1", "a n2", "undo n1", "undo n2", "a n1", "a n2"), site.log());
-	}
-
-	@Test
-	void firstDataThatWasInterruptedIsMovedAwayAndMadeAgain() throws IOException {
+	void firstDataThatWasInterruptedIsMovedAwayOnlyIfThePersonSaysSo() throws IOException {
 		export(SiteStep.run(Order.ORDERED, FIRST, "put_first_data /var/db database 'rmdir /var/db/lost+found && "
 				+ "mkdir /var/db/data && { [ -e ~/once ] || { touch ~/once; echo killed here; kill -KILL 0; }; }'"),
 				SiteStep.run(Order.ORDERED, FIRST, "put_first_data /var/full database '" + note("never") + "'"));
 		site.shell("mkdir -p n1/var/db/lost+found n1/var/db/copied n1/var/full; touch n1/var/full/table");
-		site.follow("n1", "", COMPLETE);
+		site.next("n1", "", "");
+		assertEquals(1, site.next("n1", "", YES).exit());
+		site.shell("ls -d n1/var/db/data");
+		site.next("n1", "", "redo\n").assertOk();
 		assertEquals("copied\ndata\n", site.shell("ls n1/var/db"));
 		site.shell("ls -d n1/var/lib/clusterwright-next/c/*/interrupted.*/data");
 		assertEquals(List.of(), site.log());
+	}
+
+	@Test
+	void firstDataThatAPersonHasRestoredCanBeKept() throws IOException {
+		export(SiteStep.run(Order.ORDERED, FIRST, "put_first_data /var/db database false"));
+		site.shell("mkdir n1/var/db");
+		assertEquals(1, site.next("n1", "", YES).exit());
+		site.shell("echo rows > n1/var/db/table");
+		site.next("n1", "", "keep\n").assertOk();
+		assertEquals("rows\n", site.shell("cat n1/var/db/table"));
+	}
+
+	@Test
+	void theKeyOfAnEarlierAttemptIsRefused() throws IOException {
+		SiteStep pair = SiteStep.of(Kind.PAIR, Order.LOCAL, BOTH, "");
+		export(pair, step(Order.ORDERED, BOTH, "a"));
+		// A drawn key would fit the next export by chance, once in 1,024 times.
+		site.standIn("od", "seq 26");
+		String key = site.next("n1", "", YES).output().replaceFirst("(?s).*secret: (\\S+).*", "$1");
+		site.shell("rm -r out");
+		site.exportBuild(List.of(pair, step(Order.ORDERED, BOTH, "b")));
+		Tool.Result second = site.next("n2", SiteNodes.code(site.next("n1", "", YES)), key + "\n");
+		assertTrue(second.output().contains("That is not the key"), second.output());
 	}
 }

@@ -16,31 +16,48 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.clusterwright.apply.offline.OfflinePlanner;
+import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.core.bundle.export.BundleRequest;
+import org.clusterwright.core.bundle.export.NextScript;
+import org.clusterwright.core.bundle.export.SecretSeal;
+import org.clusterwright.core.bundle.export.SiteFolder;
 import org.clusterwright.core.bundle.packing.BundledChange;
-import org.clusterwright.core.bundle.packing.EarlierVersion;
-import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.ScriptedDocument;
+import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.bundle.packing.PackingText;
+import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.stack.Stacks;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Tool;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.junit.jupiter.api.Assumptions;
 
-/** Nodes with an /etc, /var, host name and boot ID of their own, and no network. Their bundles are in $HOME/out. */
+/** Nodes with an /etc, /var, /root, host name and boot ID of their own, and no network. Their bundles are in $HOME/out. */
 final class SiteNodes {
 	static final String YES = "yes\n".repeat(20);
 	private static final String NODE = "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n";
 	private static final Pattern HAND_OVER = Pattern.compile("run this on (\\S+):\n +sh \\S+ (\\S+)\n");
 	private static final Pattern KEY = Pattern.compile("which is secret: (\\S+)");
 	private static final String ENTER = """
-			for top in etc var; do mount --bind "$HOME/$1/$top" "/$top" || exit; done
+			for top in etc var root; do mount --bind "$HOME/$1/$top" "/$top" || exit; done
 			mount --bind "$HOME/$1/boot" /proc/sys/kernel/random/boot_id && hostname "$1" || exit
 			PATH=$HOME/bin:$PATH setsid -w sh -c "$2"
+			""";
+	private static final String PROGRAM = """
+			#!/bin/sh
+			[ "$1" != unseal ] || exec gpg -q --batch --no-autostart --passphrase-file "$4" -d "$2"
+			echo "$*" >> ~/log
+			while [ $# -gt 1 ]; do
+				case $1 in --secrets) cat "$2" ;; -F) cat "${2%/*}/known_hosts" ;; esac >> ~/log
+				shift
+			done
+			exit "$(cat ~/exit)"
 			""";
 
 	final List<String> names;
@@ -53,7 +70,7 @@ final class SiteNodes {
 		Assumptions.assumeTrue(Tool.run(root, "unshare", "-rmnu", "true").exit() == 0, "needs user namespaces");
 		shell("mkdir bin; cp \"$(command -v awk)\" bin; touch log");
 		for (String name : names) {
-			shell("mkdir -p %1$s/etc %1$s/var/tmp; cp /etc/passwd /etc/group %1$s/etc; ".formatted(name)
+			shell("mkdir -p %1$s/etc %1$s/root %1$s/var/tmp; cp /etc/passwd /etc/group %1$s/etc; ".formatted(name)
 					+ "printf 'ID=debian\\nVERSION_ID=12\\n' > " + name + "/etc/os-release");
 			reboot(name);
 		}
@@ -72,20 +89,52 @@ final class SiteNodes {
 				+ statements + "\n}\n";
 	}
 
-	/** Exports a change with these steps, and gives the nodes the files of its earlier design. */
-	void exportChange(List<SiteStep> steps, List<SiteStep> back) throws IOException {
-		BundleRequest earlier = request(1);
-		BundledChange change = BundledChange.scripted(new EarlierVersion(earlier.design(), earlier.plan()),
-				_ -> new ScriptedDocument(new DocumentBuilder().build("Change", ""), steps, back));
-		assertInstanceOf(BundleExport.Result.Written.class,
-				BundleExport.write(request(2), Optional.of(change), new NullProgressMonitor()).result());
+	/** Exports bundles whose build has these steps. */
+	void exportBuild(List<SiteStep> steps) throws IOException {
+		BundleRequest request = request(1);
+		Exports.write(request);
+		EffectiveCluster cluster = Stacks.effective(request.design().root().orElseThrow());
+		NextScript script = new NextScript();
+		script.addBuild(steps, names,
+				new PackingText(cluster, Shipment.empty(cluster, new PackingList(List.of())), BundleFormat.DIRECTORY));
+		for (String name : names) {
+			BundleEntry list = script.entries(name).getLast();
+			Files.write(Path.of(bundle(name), list.path()), ((BundleEntry.Content.Bytes) list.content()).bytes());
+			shell("sed -i 's|.*  next/build$|" + list.sha256() + "  next/build|' " + bundle(name) + "/SHA256SUMS");
+		}
+	}
+
+	/**
+	 * Exports a change with a program that only logs its arguments, secrets and known hosts, and exits with the code in
+	 * $HOME/exit. The nodes get the files of the earlier design.
+	 *
+	 * @param how "sealed", or empty
+	 */
+	void exportChange(String how) throws IOException {
+		shell("mkdir -p home/bin home/cli home/cache home/runtime/bin; echo 0 > exit; cd home; echo '#!/bin/sh' > "
+				+ "runtime/bin/java; touch LICENSE cli/clusterwright.jar cli/openpgp.jar cli/java.sh");
+		Files.writeString(root.resolve("home/bin/clusterwright"), PROGRAM);
+		BundleRequest later = request(2);
+		if (!how.isEmpty()) {
+			later = Exports.sealed(later, SecretSeal.of(_ -> Optional.of("s3cret"), "open sesame"));
+		}
+		BundledChange change = OfflinePlanner.procedure(Designs.LANGUAGE, request(1).design(), later.design())
+				.change();
+		assertInstanceOf(BundleExport.Result.Written.class, BundleExport.write(
+				later.with(SiteFolder.withProgram(Map.of("CLUSTERWRIGHT_HOME", root + "/home"))), Optional.of(change),
+				new NullProgressMonitor()).result());
 		for (String name : names) {
 			run(name, "sh " + bundle(name) + "/back/install.sh --yes", "").assertOk();
 		}
 	}
 
+	/** Runs the script on the medium. */
+	Tool.Result start(String node, String arguments, String input) {
+		return run(node, "sh " + root + "/out/c-site/next.sh " + arguments, input);
+	}
+
 	private BundleRequest request(int version) {
-		return Exports.request(design(version, ""), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
+		return Exports.request(design(version, "").replace("password x1", "password secret bmc"), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
 				root.resolve("out"), BundleFormat.DIRECTORY);
 	}
 

@@ -92,22 +92,6 @@ class SuppliedFilesTest {
 	}
 
 	@Test
-	void aChangeRenewsThemReloadsTheServerAndGoesBack() throws IOException {
-		site.standIn("systemctl", "[ \"$1\" != reload ] || echo \"$2 $(cat /etc/site/a.crt)\" >> ~/log");
-		site.standIn("cibadmin", "cat /etc/pacemaker/cib.xml");
-		supply("second");
-		export("b.cluster", "--since", root + "/a.cluster");
-		for (String arguments : List.of("", "--back", "--again", "--back")) {
-			// install.sh asks only at a terminal.
-			String output = site.run("n1", "script -qec 'sh " + site.bundle("n1") + "/next.sh " + arguments
-					+ "' /dev/null", SiteNodes.YES).assertOk().output();
-			assertFalse(output.contains("The node is not as the design has it"), output);
-			assertEquals(arguments.equals("--back") ? "600 secret-first" : "600 secret-second", key());
-		}
-		assertEquals(List.of("nginx second", "nginx first", "nginx second", "nginx first"), site.log());
-	}
-
-	@Test
 	void goingBackLeavesAFileThatTheChangeHasNotReplaced() {
 		supply("second");
 		export("a.cluster");

@@ -85,6 +85,12 @@ final class BundleContents {
 
 	/** The effective values are the export's own, since those of a session are for the UI thread alone; the plan is the one that was shown. */
 	BundleContents(BundleRequest request, Optional<BundledChange> change, boolean withDocuments) throws IOException {
+		this(request, change, withDocuments, Optional.empty());
+	}
+
+	/** @param given what the bundles carry, in place of the request's folder */
+	BundleContents(BundleRequest request, Optional<BundledChange> change, boolean withDocuments,
+			Optional<CollectedItems> given) throws IOException {
 		this.request = request;
 		cluster = Stacks.effective(request.design().root().orElseThrow());
 		gates = new InstallGuards(cluster);
@@ -92,7 +98,7 @@ final class BundleContents {
 		needed = cluster.manages(ManagedPart.PACKAGES) ? cluster.packages() : List.of();
 		PackingList list = PackingList.of(change.map(BundledChange::earlier), cluster, request.plan());
 		usersFiles = Stream.concat(list.of(Kind.FILE).stream(), list.of(Kind.RENEWAL).stream()).toList();
-		shipment = shipment(request, cluster, list);
+		shipment = given.isPresent() ? shipment(request, cluster, list, given) : shipment(request, cluster, list);
 		readers = usersFiles.isEmpty() ? Map.of() : SuppliedReaders.of(cluster);
 		suppliedWarnings = SuppliedWarnings.of(shipment, list, readers);
 		sealer = request.seal().map(seal -> new SealedFiles(seal, request.time()));
@@ -119,7 +125,8 @@ final class BundleContents {
 		}
 		if (withDocuments && cluster.stack().name().family() == StackFamily.PACEMAKER) {
 			scripts.add(BundleEntry.of(ReadinessScript.NAME, SCRIPT, ReadinessScript.standalone()));
-			if (cluster.stack().name().hasSystem()) {
+			if (NextScript.isFor(cluster)) {
+				next.addNodes(Stream.concat(back.map(BundleContents::cluster).stream(), Stream.of(cluster)).toList());
 				scripts.add(BundleEntry.of(NextScript.NAME, SCRIPT,
 						BundleScripts.text(cluster.stack().name(), NextScript.NAME)));
 			}
@@ -132,20 +139,16 @@ final class BundleContents {
 		next.dependOn(request.plan());
 		next.dependOn(collected.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
 		if (cluster.unmanaged().isEmpty()) {
-			next.add("build", runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
+			next.addBuild(runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
 		}
 	}
 
-	/** A node that both designs have begins, because only such a node can tell whether it is as expected. */
 	private void addChange(BundledChange change) {
-		PackingText packing = new PackingText(cluster, shipment, request.format());
-		ScriptedDocument procedure = change.scripted().apply(packing);
-		document("change", procedure.document());
-		List<String> nodes = new ArrayList<>(RunbookCluster.nodeNames(cluster.nodes()));
-		nodes.sort(Comparator.comparing(name -> change.earlier().plan().tree(name).isEmpty()));
-		next.dependOn(change.earlier().plan());
-		next.add("change", procedure.steps(), nodes, packing);
-		next.add("back", procedure.back(), nodes, packing);
+		Document procedure = change.procedure().apply(new PackingText(cluster, shipment, request.format()));
+		document("change", procedure);
+		if (NextScript.isFor(cluster)) {
+			next.addChange(procedure);
+		}
 	}
 
 	private static Shipment shipment(BundleRequest request, EffectiveCluster cluster, PackingList list) throws IOException {
@@ -287,6 +290,20 @@ final class BundleContents {
 		if (isSealed) {
 			manifest.mark("sealed", path);
 		}
+	}
+
+	/** Those of all nodes, also for the way back. */
+	Set<String> secretNames() {
+		Set<String> names = new TreeSet<>(back.map(BundleContents::secretNames).orElse(Set.of()));
+		request.plan().trees().forEach(tree -> ManagedFiles.in(tree, cluster)
+				.forEach(file -> names.addAll(Secrets.namesIn(file.content().text()))));
+		return names;
+	}
+
+	/** The nodes' names. Those that a change adds come last. */
+	List<String> membersFirst() {
+		return RunbookCluster.nodeNames(cluster.nodes()).stream().sorted(Comparator.comparing(
+				name -> back.flatMap(old -> old.request.plan().tree(name)).isEmpty())).toList();
 	}
 
 	/** The secrets that the bundles made so far need, and that were to be sealed but have no value. */

@@ -24,6 +24,7 @@ import org.clusterwright.core.bundle.DeflatedFiles;
 import org.clusterwright.core.bundle.RpmArchive;
 import org.clusterwright.core.bundle.Tarball;
 import org.clusterwright.core.bundle.packing.BundledChange;
+import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.SecretFiles;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.files.OpenDirectory;
@@ -52,6 +53,7 @@ public final class BundleExport {
 	private final DeflatedFiles deflated = new DeflatedFiles();
 	private Map<ManagedPart, List<String>> described;
 	private BundleContents contents;
+	private Optional<Bundle> site = Optional.empty();
 
 	private BundleExport(BundleRequest request, String cluster, IProgressMonitor monitor) {
 		this.request = request;
@@ -66,7 +68,7 @@ public final class BundleExport {
 	public sealed interface Result {
 		/** {@code warnings} are what the user should know of the bundles, in sentences without a full stop. */
 		record Written(Path directory, List<Archive> archives, List<String> warnings,
-				Map<ManagedPart, List<String>> unmanaged) implements Result {
+				Map<ManagedPart, List<String>> unmanaged, Optional<Archive> site) implements Result {
 			public Written {
 				Objects.requireNonNull(directory);
 				archives = List.copyOf(archives);
@@ -116,9 +118,10 @@ public final class BundleExport {
 	}
 
 	/** The bundle of each node of the plan, with its managed files and scripts but no documents. Nothing is written. */
-	public static List<Bundle> installers(ParsedDesign design, Plan plan) throws IOException {
+	public static List<Bundle> installers(ParsedDesign design, Plan plan, Optional<CollectedItems> collected)
+			throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
-				Path.of(""), Optional.empty(), Optional.empty(), 0), Optional.empty(), false);
+				Path.of(""), Optional.empty(), Optional.empty(), 0), Optional.empty(), false, collected);
 		List<Bundle> bundles = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			bundles.add(contents.of(tree));
@@ -149,6 +152,9 @@ public final class BundleExport {
 			FlushedDirectory.checkCancelled(monitor);
 			bundles.add(contents.of(tree));
 			monitor.worked(1);
+		}
+		if (request.site().isPresent()) {
+			site = Optional.of(request.site().get().bundle(request, contents, bundles));
 		}
 		if (request.nodes().isEmpty()) {
 			bundles.add(contents.whole(wholeName(request, cluster), List.copyOf(bundles)));
@@ -182,6 +188,11 @@ public final class BundleExport {
 			if (complaint.isPresent()) {
 				return Optional.of("the name '" + name + "' " + complaint.get() + ", so it cannot be used for an archive");
 			}
+		}
+		if (request.site().isPresent() && request.format() == BundleFormat.DIRECTORY
+				&& nodes.contains(SiteFolder.name(cluster))) {
+			return Optional.of("the node " + SiteFolder.name(cluster) + " has the name of the folder with the program; "
+					+ "export archives instead");
 		}
 		return BundlePath.twice(nodes).map(n -> "two nodes are called " + n);
 	}
@@ -247,7 +258,7 @@ public final class BundleExport {
 	private Result putAlone(Path directory, List<Bundle> bundles, List<String> warnings) throws IOException {
 		Switchover.recover(directory);
 		StagedExport.clearLeftovers(directory);
-		List<String> names = bundles.stream().map(this::fileName).toList();
+		List<String> names = Stream.concat(bundles.stream().map(this::fileName), site.map(Bundle::top).stream()).toList();
 		Map<String, TreeScan> before = new LinkedHashMap<>();
 		before.put(ExportMarker.NAME, TreeScan.withTop(directory.resolve(ExportMarker.NAME)));
 		ExportMarker marker = ExportMarker.of(directory);
@@ -266,6 +277,8 @@ public final class BundleExport {
 		marker.remove(names);
 		marker.remove(stale);
 		List<Archive> archives = new ArrayList<>();
+		Optional<Archive> folder = site.map(bundle -> new Archive(bundle.top(),
+				bundle.entries().stream().mapToLong(BundleEntry::size).sum(), bundle.sha256()));
 		try (StagedExport staged = StagedExport.begin(directory, contents.isPrivate() ? BundleContents.PRIVATE : BundleContents.FILE)) {
 			for (Bundle bundle : bundles) {
 				Archive archive = write(staged, bundle);
@@ -273,11 +286,15 @@ public final class BundleExport {
 				marker.add(cluster, request.format() == BundleFormat.DIRECTORY ? bundle.sums() : Map.of(archive.name(), archive.sha256()));
 				monitor.worked(1);
 			}
+			if (site.isPresent()) {
+				staged.folder(site.get(), contents.read);
+				marker.add(cluster, site.get().sums());
+			}
 			staged.file(ExportMarker.NAME, out -> out.write(marker.text()));
 			FlushedDirectory.checkCancelled(monitor);
 			staged.commit(before);
 		}
-		return new Result.Written(directory, archives, warnings, described);
+		return new Result.Written(directory, archives, warnings, described, folder);
 	}
 
 	/** Without the hidden directory that the user never sees. */
@@ -346,6 +363,7 @@ public final class BundleExport {
 		contents.packagesLeftOut().forEach(p -> warnings.add(p + " and is left out; the nodes are " + contents.system() + " on x86_64"));
 		warnings.addAll(contents.shipment().warnings());
 		warnings.addAll(contents.suppliedWarnings());
+		request.site().flatMap(SiteFolder::warning).ifPresent(warnings::add);
 		for (Bundle bundle : bundles) {
 			BundlePath.twiceButForCase(bundle.entries().stream().map(BundleEntry::path).toList())
 					.ifPresent(p -> warnings.add("some file names in " + bundle.top() + " differ only by case (" + p + "); unpack it only on Linux"));

@@ -14,6 +14,7 @@ import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Finding;
+import org.clusterwright.model.stack.Stacks;
 
 /**
  * What to export, where to and how. {@code plan} is the one that was shown: nothing is generated again. {@code fileName} is the design's, without its folder.
@@ -21,7 +22,7 @@ import org.clusterwright.model.findings.Finding;
  * {@code seal} is there where the bundles shall carry values of secrets, {@code signer} where they shall be signed. {@code time} of all files is in seconds since 1970; see {@link BundleTime}.
  */
 public record BundleRequest(String fileName, ParsedDesign design, Plan plan, List<String> nodes, BundleFormat format, Path directory, Optional<Path> packages,
-		Optional<SecretSeal> seal, Optional<BundleSigner> signer, long time) {
+		Optional<SecretSeal> seal, Optional<BundleSigner> signer, long time, Optional<SiteFolder> site) {
 	public BundleRequest {
 		Objects.requireNonNull(fileName);
 		Objects.requireNonNull(design);
@@ -36,7 +37,7 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 
 	/** Without a signature. */
 	public BundleRequest(String fileName, ParsedDesign design, Plan plan, List<String> nodes, BundleFormat format, Path directory, Optional<Path> packages, Optional<SecretSeal> seal, long time) {
-		this(fileName, design, plan, nodes, format, directory, packages, seal, Optional.empty(), time);
+		this(fileName, design, plan, nodes, format, directory, packages, seal, Optional.empty(), time, Optional.empty());
 	}
 
 	/** What says that a password stands in the design itself. */
@@ -51,6 +52,12 @@ public record BundleRequest(String fileName, ParsedDesign design, Plan plan, Lis
 
 	public BundleRequest signedBy(BundleSigner other) {
 		return new BundleRequest(fileName, design, plan, nodes, format, directory, packages, seal, Optional.of(other),
-				time);
+				time, site);
+	}
+
+	/** Adds that folder, if the design's stack has a next.sh. */
+	public BundleRequest with(Optional<SiteFolder> folder) {
+		return new BundleRequest(fileName, design, plan, nodes, format, directory, packages, seal, signer, time,
+				folder.filter(_ -> design.root().map(Stacks::effective).filter(NextScript::isFor).isPresent()));
 	}
 }

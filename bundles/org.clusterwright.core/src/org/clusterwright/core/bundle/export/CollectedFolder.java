@@ -16,9 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundlePath;
 import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.CollectedUpdates;
+import org.clusterwright.core.bundle.packing.PackingFiles;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.bundle.packing.SuppliedContent;
@@ -82,7 +84,40 @@ public final class CollectedFolder {
 			throw new IOException(links.isEmpty() ? problem : problem + "; " + String.join("; ", links));
 		}
 		return new CollectedItems(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, links,
-				contents);
+				contents, Map.of());
+	}
+
+	/** Whether it is an unpacked bundle, which has the same things in other places. */
+	public static boolean isBundle(Path folder) {
+		return Files.isRegularFile(folder.resolve(Manifest.NAME)) && Files.isRegularFile(folder.resolve(PackingFiles.NAME));
+	}
+
+	/**
+	 * As {@link #read}, for what an unpacked bundle carries.
+	 *
+	 * @param unsealed where its script has decrypted the sealed files, of which the bundle has only notes
+	 */
+	public static CollectedItems readBundle(Path bundle, Optional<Path> unsealed, Stack stack, PackingList list)
+			throws IOException {
+		if (unsealed.isEmpty() && Files.readString(bundle.resolve(Bundle.SUMS)).contains("  " + SealedFiles.FILE + "\n")) {
+			throw new IOException(bundle + " is a bundle with sealed files; run its next.sh");
+		}
+		CollectedFolder reader = new CollectedFolder(bundle, stack);
+		Path packages = bundle.resolve(CollectedItems.PACKAGES);
+		if (Files.isDirectory(packages)) {
+			reader = new CollectedFolder(packages, stack);
+			reader.readRecord(OF_DESIGN);
+			reader.readPackages(PackageFiles.in(packages, stack.packaging().format()));
+		}
+		for (Path top : Stream.concat(Stream.of(bundle), unsealed.stream()).toList()) {
+			CollectedFolder own = new CollectedFolder(top, stack);
+			for (String file : list.items().stream().flatMap(item -> item.file().stream()).toList()) {
+				own.addAll(own.relative(file), List.of());
+			}
+			reader.files.putAll(own.files);
+		}
+		return new CollectedItems(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, List.of(),
+				reader.contents(), PackingFiles.readModes(Files.readString(bundle.resolve(PackingFiles.NAME))));
 	}
 
 	/**
@@ -99,7 +134,7 @@ public final class CollectedFolder {
 		CollectedFolder reader = new CollectedFolder(folder, stack);
 		reader.readRecord(OF_UPDATES);
 		CollectedItems collected = new CollectedItems(reader.files, reader.packages, Set.of(), reader.sums, List.of(),
-				reader.links.warnings(), Map.of());
+				reader.links.warnings(), Map.of(), Map.of());
 		if (!collected.lost().isEmpty()) {
 			String lost = String.join(", ", collected.lost()).replace(CollectedItems.PACKAGES, "");
 			throw new IOException(folder + " is incomplete: it lacks " + lost + ". Copy it again, or collect again");

@@ -57,7 +57,8 @@ public record EarlierExport(OptionalLong version, List<String> deleted) {
 			ExportMarker marker = ExportMarker.of(directory);
 			List<String> names = new ArrayList<>();
 			for (String name : marker.of(cluster)) {
-				if (Files.exists(directory.resolve(name)) && marker.whyNotOurs(directory, cluster, name).isEmpty()) {
+				if (!name.equals(SiteFolder.name(cluster)) && Files.exists(directory.resolve(name))
+						&& marker.whyNotOurs(directory, cluster, name).isEmpty()) {
 					names.add(name);
 				}
 			}

@@ -2,36 +2,76 @@ package org.clusterwright.core.bundle.export;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.clusterwright.core.bundle.BundleEntry;
+import org.clusterwright.core.bundle.packing.BundledChange;
 import org.clusterwright.core.bundle.packing.PackingText;
+import org.clusterwright.core.document.Block;
+import org.clusterwright.core.document.Document;
 import org.clusterwright.core.document.SiteStep;
+import org.clusterwright.core.document.TerminalText;
 import org.clusterwright.core.output.plan.Plan;
+import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
 
-/** The lists of steps that a bundle's next.sh can take: the build, a change, and its way back. */
-final class NextScript {
+/** What a bundle's next.sh reads: the steps of the build, the nodes' addresses, and the text that lists a change. */
+public final class NextScript {
 	static final String NAME = "next.sh";
 	private static final int ID_LENGTH = 12;
 
-	private record Procedure(List<SiteStep> steps, List<Turns.Turn> turns) {
-	}
-
-	private final Map<String, Procedure> procedures = new LinkedHashMap<>();
+	private final List<BundleEntry> texts = new ArrayList<>();
 	/** All that decides what the steps do. Nodes whose bundles differ in it do not accept each other's codes. */
 	private final StringBuilder identity = new StringBuilder();
+	private List<SiteStep> steps = List.of();
+	private List<Turns.Turn> turns = List.of();
 	private String id = "";
 
+	static boolean isFor(EffectiveCluster cluster) {
+		return cluster.stack().name().family() == StackFamily.PACEMAKER && cluster.stack().name().hasSystem();
+	}
+
 	/** @param nodes the first of them begins */
-	void add(String name, List<SiteStep> steps, List<String> nodes, PackingText packing) {
-		if (!steps.isEmpty()) {
-			List<SiteStep> sealed = steps.stream().map(step -> step.withEachCommand(packing::withSealedSecrets))
-					.toList();
-			procedures.put(name, new Procedure(sealed, Turns.of(sealed, nodes)));
-			identity.append(name).append(nodes);
-			sealed.forEach(step -> identity.append(step.kind()).append(step.order()).append(step.commands()));
+	public void addBuild(List<SiteStep> written, List<String> nodes, PackingText packing) {
+		if (!written.isEmpty()) {
+			steps = written.stream().map(step -> step.withEachCommand(packing::withSealedSecrets)).toList();
+			turns = Turns.of(steps, nodes);
+			identity.append(nodes);
+			steps.forEach(step -> identity.append(step.kind()).append(step.order()).append(step.commands()));
 		}
+	}
+
+	void addChange(Document procedure) {
+		List<Block> blocks = procedure.blocks();
+		int back = (int) blocks.stream().takeWhile(block -> !(block instanceof Block.Heading heading
+				&& heading.title().equals(BundledChange.GOING_BACK))).count();
+		addText("change", TerminalText.of(blocks.subList(0, back)));
+		if (back < blocks.size()) {
+			addText("back", TerminalText.of(blocks.subList(back, blocks.size())));
+		}
+	}
+
+	/** Each node has its addresses on the cluster's network in all of these designs, or else its name. */
+	void addNodes(List<EffectiveCluster> designs) {
+		Map<String, Set<String>> addresses = new LinkedHashMap<>();
+		for (EffectiveCluster design : designs) {
+			for (EffectiveNode node : design.nodes()) {
+				addresses.computeIfAbsent(node.name().value(), _ -> new LinkedHashSet<>()).add(design.networks()
+						.clusterNetwork().flatMap(network -> design.networks().address(node, network))
+						.map(address -> address.value().toString()).orElse(node.systemName().value()));
+			}
+		}
+		addText("nodes", addresses.entrySet().stream()
+				.map(node -> node.getKey() + " " + String.join(" ", node.getValue())).collect(Collectors.joining("\n")));
+	}
+
+	private void addText(String name, String lines) {
+		texts.add(BundleEntry.of("next/" + name, BundleContents.FILE, lines + "\n"));
 	}
 
 	void dependOn(Plan plan) {
@@ -47,13 +87,14 @@ final class NextScript {
 		files.forEach(file -> identity.append(file.sha256()));
 	}
 
-	synchronized List<BundleEntry> entries(String node) {
+	public synchronized List<BundleEntry> entries(String node) {
 		if (id.isEmpty()) {
 			id = BundleEntry.of(NAME, BundleContents.FILE, identity.toString()).sha256().substring(0, ID_LENGTH);
 		}
-		List<BundleEntry> entries = new ArrayList<>();
-		procedures.forEach((name, procedure) -> entries.add(BundleEntry.of("next/" + name, BundleContents.FILE,
-				StepList.of(procedure.steps(), procedure.turns(), node, id))));
+		List<BundleEntry> entries = new ArrayList<>(texts);
+		if (!steps.isEmpty()) {
+			entries.add(BundleEntry.of("next/build", BundleContents.FILE, StepList.of(steps, turns, node, id)));
+		}
 		return entries;
 	}
 }

@@ -4,6 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Date;
@@ -16,9 +18,13 @@ import javax.crypto.spec.PBEKeySpec;
 import org.bouncycastle.bcpg.HashAlgorithmTags;
 import org.bouncycastle.bcpg.SymmetricKeyAlgorithmTags;
 import org.bouncycastle.openpgp.PGPEncryptedDataGenerator;
+import org.bouncycastle.openpgp.PGPEncryptedDataList;
 import org.bouncycastle.openpgp.PGPException;
 import org.bouncycastle.openpgp.PGPLiteralData;
 import org.bouncycastle.openpgp.PGPLiteralDataGenerator;
+import org.bouncycastle.openpgp.PGPPBEEncryptedData;
+import org.bouncycastle.openpgp.bc.BcPGPObjectFactory;
+import org.bouncycastle.openpgp.operator.bc.BcPBEDataDecryptorFactory;
 import org.bouncycastle.openpgp.operator.bc.BcPBEKeyEncryptionMethodGenerator;
 import org.bouncycastle.openpgp.operator.bc.BcPGPDataEncryptorBuilder;
 import org.bouncycastle.openpgp.operator.bc.BcPGPDigestCalculatorProvider;
@@ -34,6 +40,7 @@ public final class SecretSeal {
 	private static final int ITERATIONS = 0xee;
 	private static final int PEPPER_ROUNDS = 250_000;
 	private static final int BUFFER = 4096;
+	private static final String NOT_OPENED = " cannot be opened: the passphrase is wrong, the file is damaged, or export has not sealed it";
 
 	private final SecretSource source;
 	private final char[] passphrase;
@@ -52,6 +59,25 @@ public final class SecretSeal {
 			throw new IllegalArgumentException("the passphrase contains a line break or control character");
 		}
 		return new SecretSeal(source, passphrase.toCharArray());
+	}
+
+	/** @throws IOException with a message for the user, unless the passphrase is right and the file is whole */
+	public static byte[] open(Path file, String passphrase) throws IOException {
+		byte[] sealed = Files.readAllBytes(file);
+		try {
+			if (new BcPGPObjectFactory(sealed).nextObject() instanceof PGPEncryptedDataList list
+					&& list.get(0) instanceof PGPPBEEncryptedData data && data.isIntegrityProtected()
+					&& new BcPGPObjectFactory(data.getDataStream(new BcPBEDataDecryptorFactory(passphrase.toCharArray(),
+							new BcPGPDigestCalculatorProvider()))).nextObject() instanceof PGPLiteralData literal) {
+				byte[] plain = literal.getInputStream().readAllBytes();
+				if (data.verify()) {
+					return plain;
+				}
+			}
+		} catch (PGPException | IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+			throw new IOException(file + NOT_OPENED, e);
+		}
+		throw new IOException(file + NOT_OPENED);
 	}
 
 	/** Whether {@link #seal} leaves a secret out. */

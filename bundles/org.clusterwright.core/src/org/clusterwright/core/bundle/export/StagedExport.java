@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.core.bundle.Bundle;
+import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.DirectoryTree;
+import org.clusterwright.core.bundle.ReadFiles;
 import org.clusterwright.core.files.TreeScan;
 import org.clusterwright.core.files.WorkDirectory;
 import org.clusterwright.core.output.write.FlushedDirectory;
@@ -96,6 +98,16 @@ final class StagedExport implements AutoCloseable {
 		}
 		setMode(path, mode);
 		written.add(path);
+	}
+
+	/** Writes a bundle without directories or programs, so that it needs no modes. */
+	void folder(Bundle bundle, ReadFiles read) throws IOException {
+		Path folder = Files.createDirectory(path(bundle.top()));
+		setMode(folder, 0755);
+		for (BundleEntry entry : bundle.entries()) {
+			file(bundle.top() + "/" + entry.path(), out -> entry.writeTo(out, read));
+		}
+		written.add(folder);
 	}
 
 	/** A path in a new private directory, for a library that creates its file itself. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.ReadFiles;
@@ -24,9 +25,11 @@ import org.clusterwright.remote.local.LocalFiles;
  * @param links    the links that leave the folder or lead nowhere, and slips in the user's own files, in sentences
  *                 without a full stop
  * @param contents what each of the user's own files is
+ * @param modes    those of the user's own files, where the file system has not kept them
  */
 public record CollectedItems(SortedMap<String, Path> files, Map<String, List<String>> packages, Set<String> resolved,
-		Map<String, String> sums, List<String> leftOut, List<String> links, Map<String, SuppliedContent> contents) {
+		Map<String, String> sums, List<String> leftOut, List<String> links, Map<String, SuppliedContent> contents,
+		Map<String, Integer> modes) {
 	public static final String PACKAGES = "packages/";
 	/** After the name of a 32-bit package, which travels along but meets no need. */
 	public static final String FOREIGN = ":i386";
@@ -35,6 +38,13 @@ public record CollectedItems(SortedMap<String, Path> files, Map<String, List<Str
 	public List<String> lost() {
 		return sums.keySet().stream().filter(path -> path.startsWith(PACKAGES) && !files.containsKey(path)).sorted()
 				.toList();
+	}
+
+	/** Without packages, and without other files than these. */
+	public CollectedItems only(List<String> paths) {
+		SortedMap<String, Path> kept = new TreeMap<>(files);
+		kept.keySet().retainAll(paths);
+		return new CollectedItems(kept, Map.of(), Set.of(), Map.of(), List.of(), List.of(), contents, modes);
 	}
 
 	public boolean hasPackages() {
@@ -78,7 +88,7 @@ public record CollectedItems(SortedMap<String, Path> files, Map<String, List<Str
 		// The file may have changed since, but a large one is not searched twice.
 		boolean isSecret = contentOf(path).isSecret()
 				|| Files.size(file) <= SuppliedContent.LARGEST_READ && SuppliedContent.of(file).isSecret();
-		return LocalFiles.of(file).facts(file).mode() & (isSecret ? 0700 : 0755);
+		return modes.getOrDefault(path, LocalFiles.of(file).facts(file).mode()) & (isSecret ? 0700 : 0755);
 	}
 
 	private BundleEntry entry(String path, ReadFiles read) {

@@ -1,6 +1,7 @@
 package org.clusterwright.core.bundle.packing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +48,14 @@ public record PackingFiles(EffectiveCluster cluster, Shipment shipment) {
 			return shipment.includes(item) ? "sealed" : "missing";
 		}
 		return item.detail();
+	}
+
+	/** Reads those lines back, by the files' paths in the bundle. */
+	public static Map<String, Integer> readModes(String text) {
+		Map<String, Integer> modes = new HashMap<>();
+		text.lines().map(line -> line.split("\t")).filter(fields -> fields.length > 3 && fields[0].equals("mode"))
+				.forEach(fields -> modes.put(fields[3], Integer.parseInt(fields[2], 8)));
+		return modes;
 	}
 
 	private static String line(String... fields) {

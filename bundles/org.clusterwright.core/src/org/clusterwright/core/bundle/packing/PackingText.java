@@ -76,8 +76,7 @@ public record PackingText(EffectiveCluster cluster, Shipment shipment, BundleFor
 			commands.add("rpm -Uvh --oldpackage " + archive);
 		} else {
 			// A minimal EL has no tar, but dnf needs Python.
-			boolean lacksTar = shipment.hasPackages()
-					&& shipment.list().of(Kind.PACKAGE).stream().anyMatch(item -> item.name().equals("tar"));
+			boolean lacksTar = shipment.list().of(Kind.PACKAGE).stream().anyMatch(item -> item.name().equals("tar"));
 			commands.add(lacksTar ? "python3 -m tarfile -e " + archive + " /root" : "tar -C /root -xzf " + archive);
 		}
 		commands.add("cd " + directory(node));

@@ -45,6 +45,8 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 	static final String COROSYNC = "/etc/corosync/corosync.conf";
 	static final String START_ALL = "pcs cluster start --all --wait";
 	private static final String START = START_ALL + " && corosync-cfgtool -s && corosync-quorumtool -s";
+	private static final String ROOT_PASSWORD = "If sshd refuses root's password, set `PermitRootLogin yes` in "
+			+ "`/etc/ssh/sshd_config` there and reload sshd, until this is done.";
 
 	void software() {
 		out.chapter(Software.TITLE);
@@ -114,12 +116,14 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		scripted.add(BuildStep.Phase.SYSTEM, Order.LOCAL);
 		new ScriptedMounts(site, out.script()).askAboutHiddenFiles();
 		authentication();
+		logins();
 		if (site.nodes().size() > 1) {
 			out.note("The next steps log in to the other nodes as root, and sshd refuses root's password by default. "
 					+ "Either forward your SSH agent, or set `PermitRootLogin yes` until the end of this chapter.");
 		}
 		if (Placement.migrates(site)) {
 			sections.ssh();
+			out.note(ROOT_PASSWORD);
 		}
 		keys(sections);
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(this::qnetd);
@@ -156,6 +160,18 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 				SiteStep.run(Order.LOCAL, all, "systemctl start pcsd\nset_pcs_password"),
 				SiteStep.keep("pcsd", all, "systemctl start pcsd"),
 				SiteStep.run(Order.ORDERED, all, "log_in_to_pcsd " + hosts()));
+	}
+
+	/** Later changes need them, since the program makes those. */
+	private void logins() {
+		List<String> all = site.nodeNames();
+		String title = "Pair the nodes";
+		out.script().add(SiteStep.run(Order.LOCAL, all, "allow_derived_login").withTitle(title)
+				.withText("This adds a key to root's authorized_keys. \"next.sh --unpair\" removes it."));
+		out.script().add(SiteStep.of(Kind.ASK, Order.ORDERED, all.subList(0, 1), "logins_work").withTitle(title)
+				.withText("Root cannot log in to every node with a key; see above. Check that sshd runs there, and "
+						+ "that PermitRootLogin is not \"no\". The build does not need that, but later changes do, "
+						+ "unless you have an account with sudo."));
 	}
 
 	/** A key that a machine outside the cluster reads too may exist already, so a person has to see to it. */
@@ -227,6 +243,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		out.file("Run this on " + code(host) + ", unless it already runs qnetd for another cluster:", system.installQnetd() + "\n");
 		out.text("Then create the certificates. The command logs in as root to the qnetd host and to every node.");
 		out.run("Once, on " + code(site.first()) + ":", "corosync-qdevice-net-certutil -Q -n " + quote(site.name()) + " " + quote(host.value()) + " " + hosts());
+		out.note(ROOT_PASSWORD);
 	}
 
 	void start() {

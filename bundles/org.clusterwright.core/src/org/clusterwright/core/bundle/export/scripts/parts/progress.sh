@@ -4,7 +4,7 @@ state=/var/lib/clusterwright-next/$(manifest_value cluster 2> /dev/null)
 boot=$(cat /proc/sys/kernel/random/boot_id)
 locked=
 
-run_directory() { say "$state/$id-$mode-$run"; }
+run_directory() { say "$state/$id-build-$run"; }
 read_current() {
 	current_id='' current_mode=- current_run=0
 	[ ! -f "$state/current" ] || read -r current_id current_mode current_run < "$state/current" ||
@@ -24,7 +24,7 @@ record() { # file, text
 begin_run() {
 	lock
 	make_way "$(run_directory)" && mkdir "$(run_directory)" || die "cannot write to $state"
-	record "$state/current" "$id $mode $run"
+	record "$state/current" "$id build $run"
 }
 mark() { record "$progress/$1" "$boot"; }
 has() { [ -e "$progress/$1" ]; }
@@ -101,7 +101,7 @@ perform() { # commands
 complete_step() {
 	sync -f /etc "$state"
 	mark "$step.done"
-	say "$(date -u +%Y-%m-%dT%H:%M:%SZ) $mode $step $title" >> "$state/log"
+	say "$(date -u +%Y-%m-%dT%H:%M:%SZ) build $step $title" >> "$state/log"
 }
 
 run_step() { # number, title, text, commands

@@ -10,7 +10,8 @@ has_services() {
 }
 refuse_if_built() {
 	! has_services || die "this node's cluster has its services already, and this would build a new one." \
-		"For a change, export the bundles with --since. Nothing was changed"
+		"For a change, export the bundles with --since. To bring the cluster to this design, run \"sh $program apply\"." \
+		"Nothing was changed"
 }
 # From here on, the services are this build's own.
 begin_loading() { mark loading; }
@@ -35,40 +36,6 @@ this bundle, which stops the cluster here. Partitions and their data stay. Start
 		sh "$here/steps/49-release-storage.sh" || die "unmount the cluster's file systems, and run this again"
 	fi
 	! cluster_runs || $stop_cluster || die "the cluster does not stop"
-}
-
-refuse_if_outdated() {
-	cluster_there
-	case $there_version in '' | '?') return 0 ;; esac
-	[ "$there_version" -le "$(manifest_value config_version)" ] ||
-		die "this node has version $there_version of the design, which is later than this bundle. Nothing was changed"
-}
-has_begun() { set -- "$state/$current_id-$current_mode-$current_run"/*.begun && [ -e "$1" ]; }
-
-is_unfinished() {
-	[ "$id" = "$current_id" ] && has_begun && [ ! -e "$state/$id-$current_mode-$current_run/finished" ]
-}
-# The steps were planned for a running node that is as one of the two designs has it.
-may_change() {
-	[ -d "$here/back" ] || return 0
-	cluster_there
-	[ "$there_name" = "$cluster" ] || die "this bundle changes the cluster $cluster, and this node is not part of it." \
-		"For a new cluster, run: $(command_for "$node") --build. Nothing was changed"
-	refuse_if_outdated
-	# The way back from a change that has stopped the cluster here starts it again.
-	if [ "$mode" = back ] && is_unfinished && grep -q 'systemctl start pacemaker' "$here/next/back"; then
-		return 0
-	fi
-	cibadmin --query > /dev/null 2>&1 || die "Pacemaker does not answer here, and the steps begin with a running" \
-		"cluster. Go on with an unfinished change until it runs again, or start it: pcs cluster start. If a file that" \
-		"was just installed keeps it from starting, rollback.sh restores that. Nothing was changed"
-	# What this bundle has left unfinished is neither.
-	! is_unfinished || return 0
-	said=$(sh "$here/back/verify.sh" 2>&1) && return
-	[ "$mode" != back ] || { said=$(sh "$here/verify.sh" 2>&1) && return; }
-	say "$said"
-	show "$node is not as these steps expect it; see above. They may overwrite a later change, or one made by hand."
-	await_yes
 }
 
 show_cluster() {
@@ -98,21 +65,22 @@ cluster_is_well() {
 insist() { # test, what to do if it fails
 	sh -c "$1" > /dev/null || { show "$2"; return 1; }
 }
-await() { # seconds, test
-	deadline=$(($(date +%s) + $1))
-	until sh -c "$2" > /dev/null 2>&1; do
-		[ "$(date +%s)" -lt "$deadline" ] || { sh -c "$2"; return; }
-		sleep 2
-	done
-}
 
 has_no_files() { [ ! -e "$1" ] || { found=$(find "$1/" -xdev ! -type d -print -quit) && [ -z "$found" ]; }; }
 
-# Programs such as initdb cannot finish their own interrupted work, so what they have made by then is moved away.
+# Programs such as initdb cannot finish their own interrupted work, so what they have made by then is moved away. But a
+# person may have finished that work since, or restored a backup there.
 put_first_data() { # mount point, "database" or "files", commands
 	before=$progress/$step.before
 	if [ -f "$before" ]; then
-		aside=$(mktemp -d "$progress/interrupted.XXXXXX") && paths=$(find "$1" -xdev -mindepth 1) || return
+		paths=$(find "$1" -xdev -mindepth 1) || return
+		if say "$paths" | grep -vxFf "$before" | grep -q .; then
+			show "$1 has got files since this step was interrupted. They may be half done, or your own."
+			await_answer "Type keep if they are complete, redo to move them away and make new ones, or no to stop:" \
+				"keep redo"
+			[ "$answer" = redo ] || { sync -f "$1"; return; }
+		fi
+		aside=$(mktemp -d "$progress/interrupted.XXXXXX") || return
 		say "$paths" | grep -vxFf "$before" | while IFS= read -r path; do
 			[ ! -e "$path" ] && [ ! -h "$path" ] || mv --backup=numbered "$path" "$aside" || exit
 		done || return

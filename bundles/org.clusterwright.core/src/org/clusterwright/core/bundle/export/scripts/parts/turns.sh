@@ -1,8 +1,8 @@
 # shellcheck shell=sh disable=SC2015,SC2034,SC2154
 # ---------------------------------------------------------------- whose turn it is
-# New nodes have no way to reach each other, so the person carries a code from one to the next: RUN.TURN-DIGITS. A build
-# has no RUN, and a way back has a "b" before it. The last three digits tie it to its export, and catch a slip. Four
-# more stand for what some commands have printed that must be the same on both nodes.
+# New nodes have no way to reach each other, so the person carries a code from one to the next: TURN-DIGITS. The last
+# three digits tie it to its export, and catch a slip. Four more stand for what some commands have printed that must be
+# the same on both nodes.
 next_turn='' next_node='' next_commands='' next_needs_key=''
 
 command_for() { # node
@@ -13,25 +13,18 @@ command_for() { # node
 }
 digits_of() { cksum | awk -v count="$1" '{ printf "%0" count "d\n", $1 % 10 ^ count }'; }
 output_digits() { [ -z "$1" ] || run_lines "$1" 2> /dev/null < /dev/null | digits_of 4; }
-make_code() { # run, turn, digits of the output
-	case $mode in
-	build) set -- "$2-$3" ;;
-	change) set -- "$1.$2-$3" ;;
-	back) set -- "b$1.$2-$3" ;;
-	esac
-	say "$1$(say "$id $1" | digits_of 3)"
+make_code() { # turn, digits of the output
+	say "$1-$2$(say "$id $1-$2" | digits_of 3)"
 }
 
 read_code() {
-	code=$(say "$code" | tr B b)
-	say "$code" | grep -Eqx '(b?[1-9][0-9]{0,5}\.)?[1-9][0-9]{0,3}-[0-9]{3}([0-9]{4})?' ||
+	say "$code" | grep -Eqx '[1-9][0-9]{0,3}-[0-9]{3}([0-9]{4})?' ||
 		usage "$code is no code; type it as the other node shows it"
-	code_turn=${code%-*} code_run=${code%%.*} code_output=${code#*-}
-	code_turn=${code_turn#*.} code_run=${code_run#b} code_output=${code_output%???}
-	case $code in b*) wanted=back ;; *.*) wanted=change ;; *) wanted=build ;; esac
+	code_turn=${code%-*} code_output=${code#*-}
+	code_output=${code_output%???}
 }
 check_code() {
-	[ "$code" = "$(make_code "$code_run" "$code_turn" "$code_output")" ] ||
+	[ "$code" = "$(make_code "$code_turn" "$code_output")" ] ||
 		die "the code $code is mistyped, or the nodes' bundles are not from the same export. Nothing was changed"
 	case " $turns " in
 	*" $code_turn "*) ;;
@@ -51,7 +44,7 @@ show_hand_over() {
 	else
 		say "Now run this on $next_node:"
 	fi
-	say "    $(command_for "$next_node") $(make_code "$run" "$next_turn" "$(output_digits "$next_commands")")"
+	say "    $(command_for "$next_node") $(make_code "$next_turn" "$(output_digits "$next_commands")")"
 	[ -z "$next_needs_key" ] || show_key
 	has "given-$next_turn" || mark "given-$next_turn"
 }
@@ -69,8 +62,10 @@ take_turn() { # its number, the node before it
 	fi
 	say ""
 	if [ -z "$next_turn" ]; then
-		stop "It is not this node's turn yet. Run this on $leader:" "    $(command_for "$leader")$(option)" \
-			"$2 then shows the command for this node."
+		show "It is not this node's turn yet. Run this on $leader:$newline    $(command_for "$leader")"
+		show "$2 then shows the command for this node."
+		show_how_to_join
+		exit 3
 	fi
 	show_hand_over
 	say "It is this node's turn again when $2 shows the command for it."

@@ -1,10 +1,9 @@
-package org.clusterwright.apply.run;
+package org.clusterwright.apply.nodes;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.stream.Collectors;
-import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.model.text.ShellQuote;
