@@ -76,13 +76,13 @@ class Visit:
                 expect(time.monotonic() < deadline, f"{node} has not rebooted")
                 time.sleep(1)
 
-    def across_reboot(self, node: str, first: str, then: str = "") -> None:
+    def across_reboot(self, node: str, first: str, last_words: str = "The change is complete") -> None:
         """Every node reboots exactly once."""
         before = self.boots()
         self.type(node, first, AGAIN, "run the same command again on " + node)
         self.await_reboot(before)
         after = self.boots()
-        self.next(node, then + " --yes --allow-outage", words="The cluster is as designed")
+        self.next(node, "--yes --allow-outage", words=last_words)
         time.sleep(15)
         expect(self.boots() == after, "a node has rebooted twice")
         for member in self.cluster.members():
@@ -127,7 +127,7 @@ def main() -> int:
         visit.next(FIRST, "--back --yes", 1, "nothing to go back from")
 
         visit.across_reboot(FIRST, f"{start} --yes --practice")
-        visit.across_reboot(SECOND, f"sh /root/{SECOND}/next.sh --back --yes --practice")
+        visit.across_reboot(SECOND, f"sh /root/{SECOND}/next.sh --back --yes --practice", "The change is undone")
         visit.next(FIRST, "--yes", 1, "add --again")
 
         visit.carry(cluster.design, "not the device's")

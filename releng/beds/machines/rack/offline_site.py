@@ -72,7 +72,9 @@ class Office:
                               "--secrets", "values", "--passphrase-file", "passphrase", "--sign", "key")
         carrying = {"CLUSTERWRIGHT_HOME": str(HOME)} if HOME.is_dir() else {}
         said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True, env=os.environ | carrying)
-        if said.returncode or "clusterwright: warning" in said.stderr:
+        # The nodes have gpg from their build.
+        allowed = "(?!packages missing from the bundles: gpg, gpg-agent[.])" if since else ""
+        if said.returncode or re.search("clusterwright: warning: " + allowed, said.stderr):
             raise Failure(f"the export of {file.name} is not complete:\n{said.stderr}")
         return with_bundles(design, output, "change.md" if since else "runbook.md", self.folder / "signer.gpg")
 

@@ -24,7 +24,7 @@ def site(trial: Trial) -> None:
     technician.unpack(next(section for section in change.design.runbook if section.title == "Unpack and check"))
     try_mistakes(trial)
 
-    technician.follow(first, "sh next.sh", "To undo the change")
+    technician.follow(first, "sh next.sh", "The change is complete")
     expect_certificate(trial, rack.design, change.design)
     for node in rack.nodes:
         rack.consoles[node].run("dpkg-query --show " + shlex.join(change.design.packages))
@@ -37,7 +37,7 @@ def site(trial: Trial) -> None:
     trial.bring_back(trial.active)
     trial.cluster.await_health()
 
-    technician.follow(first, f"sh /root/{first}/next.sh --back", "To make the change again")
+    technician.follow(first, f"sh /root/{first}/next.sh --back", "The change is undone")
     expect_certificate(trial, rack.design, rack.design)
     for node, earlier in zip(rack.nodes, before):
         now = rack.consoles[node].run(CONFIGURATION)

@@ -114,8 +114,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private List<String> without = List.of();
 	private List<String> leftFiles = List.of();
 	private Optional<CollectedItems> collected = Optional.empty();
-	private Optional<Design> builtFrom = Optional.empty();
-	private Optional<Design> renewing = Optional.empty();
+	private Optional<Draft.Renewal> renewing = Optional.empty();
 	private String copy = "";
 	private boolean plansUpgrade;
 	private ClientOptions clients = ClientOptions.USUAL;
@@ -157,8 +156,7 @@ public final class ClusterChanges implements AutoCloseable {
 	 * folder's files replace those of the user's own that the nodes have.
 	 */
 	public void carry(Design earlier, Design later) {
-		builtFrom = Optional.of(earlier);
-		renewing = Optional.of(later);
+		renewing = Optional.of(new Draft.Renewal(earlier, later));
 	}
 
 	/**
@@ -187,7 +185,8 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private String renewalQuestion(String node) {
-		return collected.flatMap(folder -> renewing.map(design -> FileRenewal.question(design, node, folder))).orElse("");
+		return collected.flatMap(folder -> renewing.map(change -> FileRenewal.question(change.later(), node, folder)))
+				.orElse("");
 	}
 
 	private List<DesignNode> asked(Design design) {
@@ -270,9 +269,9 @@ public final class ClusterChanges implements AutoCloseable {
 	/** A design that an earlier version accepted may break a newer rule, and is still what the nodes have. */
 	private Optional<Design> previous(Design design, ClusterState state) throws IOException {
 		// Without a history, the nodes offer the design of whichever bundle lies there, which may be the new one.
-		if (builtFrom.isPresent() && state.lastEntry().isEmpty()
+		if (renewing.isPresent() && state.lastEntry().isEmpty()
 				&& state.nodes().stream().anyMatch(node -> node.runs("corosync") && !node.runsSampleCluster())) {
-			return Optional.of(builtFrom.get().on(state));
+			return Optional.of(renewing.get().earlier().on(state));
 		}
 		Optional<String> text = state.appliedDesign();
 		if (text.isEmpty() || design.isStoredAs(text.get())) {

@@ -51,7 +51,9 @@ final class ApplyCommand extends Verb {
 			throw call.usageError("give only one of " + BACK + " and " + AGAIN + ", with a design and --since");
 		}
 		if (read.isEmpty()) {
-			return ChangeSession.run(call, ApplyCommand::applyDesign);
+			return ChangeSession.run(call, session -> session.earlier().isPresent()
+					? applyChange(session, session.earlier().get())
+					: new ApplyDialog(session).run(session.design(), 0, read));
 		}
 		SavedPlan saved = read.get();
 		ClusterLanguage language = call.language().on(StackName.of(saved.stack()).orElseThrow());
@@ -66,18 +68,35 @@ final class ApplyCommand extends Verb {
 		});
 	}
 
-	private static int applyDesign(ChangeSession session) throws IOException {
-		if (session.earlier().isPresent() && !session.call().has(AGAIN)) {
-			Design earlier = session.earlier().get();
-			CarriedChange change = new CarriedChange(session.changes(), earlier, session.design());
-			OptionalInt back = session.call().has(BACK) ? OptionalInt.of(change.rollback()) : change.resumedRollback();
-			if (back.isPresent()) {
-				session.json().addProperty("rollback", back.getAsInt());
-				session.say("Going back to entry " + back.getAsInt() + " of the history.");
-				return new ApplyDialog(session).run(earlier, back.getAsInt(), Optional.empty());
-			}
+	/** Makes a change that an export carries, or undoes it. */
+	private static int applyChange(ChangeSession session, Design earlier) throws IOException {
+		Invocation call = session.call();
+		Design later = session.design();
+		boolean canBeUndone = !earlier.isStoredAs(later.parsed().text()) || call.value("--packages").isPresent();
+		if (call.has(BACK) && !canBeUndone) {
+			throw new Refusal(RefusalCode.UNSUPPORTED, "this change has at most new passwords, and going back keeps "
+					+ "those. Export it again with the old ones. Nothing was changed");
 		}
-		return new ApplyDialog(session).run(session.design(), 0, Optional.empty());
+		OptionalInt back = OptionalInt.empty();
+		if (!call.has(AGAIN)) {
+			CarriedChange change = new CarriedChange(session.changes(), earlier, later);
+			back = call.has(BACK) ? OptionalInt.of(change.rollback()) : change.resumedRollback();
+		}
+		if (back.isEmpty()) {
+			int exit = new ApplyDialog(session).run(later, 0, Optional.empty());
+			if (exit == OK) {
+				session.say("The change is complete." + (canBeUndone ? " To undo it, add " + BACK + "." : ""));
+			}
+			return exit;
+		}
+		session.json().addProperty("rollback", back.getAsInt());
+		session.say("Going back to entry " + back.getAsInt() + " of the history. Passwords stay as they are.");
+		session.keepSecretsOf(later);
+		int exit = new ApplyDialog(session).run(earlier, back.getAsInt(), Optional.empty());
+		if (exit == OK) {
+			session.say("The change is undone. To make it again, add " + AGAIN + ".");
+		}
+		return exit;
 	}
 
 	/** The plan lacks the recognized passwords of the design, so they come from its file, if that is unchanged. */

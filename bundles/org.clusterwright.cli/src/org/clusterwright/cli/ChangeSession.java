@@ -25,11 +25,14 @@ import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.operate.ReadOnlyMark;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
+import org.clusterwright.core.bundle.Bundle;
+import org.clusterwright.core.files.Sha256;
 import org.clusterwright.core.imports.ConnectedCluster;
 import org.clusterwright.core.imports.SshSource;
 import org.clusterwright.core.output.write.SecretFile;
 import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.dsl.ide.ClusterLanguage;
+import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
@@ -60,6 +63,7 @@ final class ChangeSession {
 	private final Map<String, String> typedSecrets = new HashMap<>();
 	private Optional<SecretFile> secretFile = Optional.empty();
 	private Optional<Design> earlier = Optional.empty();
+	private Set<String> keptSecrets = Set.of();
 	private boolean expectsReboots;
 
 	private ChangeSession(Invocation call, ClusterLanguage language, Design design, String name) throws IOException {
@@ -80,6 +84,11 @@ final class ChangeSession {
 			changes.planUpgrades();
 		}
 		file.ifPresent(changes::setCopy);
+		if (call.environment().containsKey(PastedCommands.SCRIPT)) {
+			// All exports are unpacked at one path, and an old stick is no deliberate step back by the same user.
+			Path script = Path.of(call.environment().get(PastedCommands.SCRIPT));
+			changes.setCopy(Path.of(script + "#" + Sha256.of(script.resolveSibling(Bundle.SUMS)).substring(0, 12)));
+		}
 		json.addProperty("place", place().name().toLowerCase(Locale.ROOT));
 	}
 
@@ -267,9 +276,14 @@ final class ChangeSession {
 			}
 			secretFile = Optional.of(SecretFile.read(given.get(), InputStream.nullInputStream(), call::warn));
 		}
-		source = secretFile.map(source::or).orElse(source);
+		source = source.or(name -> secretFile.filter(_ -> !keptSecrets.contains(name)).flatMap(own -> own.value(name)));
 		SecretSource all = place() == Place.SITE ? source.or(SecretSource.environment(call.environment())) : source;
 		return name -> all.value(name).filter(value -> !value.isEmpty());
+	}
+
+	/** From now on, the secrets file gives only values that a cluster with this design does not have. */
+	void keepSecretsOf(Design running) {
+		keptSecrets = Secrets.usedIn(running.cluster().design()).keySet();
 	}
 
 	/** False if there is no terminal, or no answer. */

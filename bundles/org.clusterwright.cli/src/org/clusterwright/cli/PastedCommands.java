@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Puts the user's own design or address, and login options, into advised commands, so that they can be pasted. */
 record PastedCommands(String operand, Arguments arguments, Map<String, String> environment) {
 	/** The path of the bundle's next.sh that has started this program, which may not be on the PATH. */
-	private static final String SCRIPT = "CLUSTERWRIGHT_SCRIPT";
+	static final String SCRIPT = "CLUSTERWRIGHT_SCRIPT";
 	private static final Set<String> WITHOUT_LOGIN = Set.of("runbook", "show");
 
 	String in(String message) {

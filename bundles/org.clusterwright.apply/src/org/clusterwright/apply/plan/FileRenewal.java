@@ -21,6 +21,7 @@ import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.bundle.BundleEntry;
 import org.clusterwright.core.bundle.export.BundleExport;
 import org.clusterwright.core.bundle.packing.CollectedItems;
+import org.clusterwright.core.bundle.packing.EarlierVersion;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.bundle.packing.SuppliedFile;
@@ -32,11 +33,11 @@ import org.clusterwright.model.text.ShellQuote;
  * Replaces files of the user's own, such as a certificate, with those in a change's folder. In a rollback, it puts back
  * what that has replaced.
  *
- * @param design    the one that the folder was collected for
+ * @param change    by which install.sh tells a corrected export from another change
  * @param collected only the files that install.sh installs
  */
-public record FileRenewal(Design design, CollectedItems collected, List<FileChange> files, List<String> options)
-		implements Action {
+public record FileRenewal(Draft.Renewal change, CollectedItems collected, List<FileChange> files,
+		List<String> options) implements Action {
 	private static final String HEADING = "own-files";
 
 	private static List<SuppliedFile> carried(Design design, CollectedItems collected) {
@@ -58,25 +59,27 @@ public record FileRenewal(Design design, CollectedItems collected, List<FileChan
 
 	/** Empty if no member has a file to replace. */
 	static Optional<FileRenewal> of(Draft draft) throws IOException {
-		if (draft.renewingDesign().isEmpty() || draft.collected().isEmpty()) {
+		if (draft.renewal().isEmpty() || draft.collected().isEmpty()) {
 			return Optional.empty();
 		}
-		Design design = draft.renewingDesign().get();
+		Design design = draft.renewal().get().later();
 		CollectedItems collected = draft.collected().get().only(carried(design, draft.collected().get()).stream()
 				.map(file -> SuppliedFile.DIRECTORY + file.path()).toList());
 		List<FileChange> files = new ArrayList<>();
 		for (String node : draft.members()) {
 			List<String> sums = draft.known(draft.node(node).answer(HEADING)).orElse("").lines().toList();
 			for (String path : paths(design, collected, node)) {
-				if (sums.stream().anyMatch(line -> line.endsWith("  " + path)) && isDue(draft, draft.node(node), path,
-						sums.contains(BundleEntry.sum(collected.files().get(SuppliedFile.DIRECTORY + path)) + "  " + path))) {
+				String wanted = BundleEntry.sum(collected.files().get(SuppliedFile.DIRECTORY + path)) + "  " + path;
+				if (sums.stream().anyMatch(line -> line.endsWith("  " + path))
+						&& isDue(draft, draft.node(node), path, sums.contains(wanted))) {
 					files.add(new FileChange(node, path, Optional.of("one"), Optional.of("another"),
 							"@@ a file of your own, which is not shown\n", Set.of(), false, false));
 				}
 			}
 		}
 		List<String> options = draft.isRollback() ? draft.installOptions("--previous") : draft.installOptions();
-		return Optional.of(new FileRenewal(design, collected, files, options)).filter(_ -> !files.isEmpty());
+		return Optional.of(new FileRenewal(draft.renewal().get(), collected, files, options))
+				.filter(_ -> !files.isEmpty());
 	}
 
 	/** Only a node's backups tell whether the change has replaced the file, so a rollback asks install.sh once. */
@@ -100,7 +103,8 @@ public record FileRenewal(Design design, CollectedItems collected, List<FileChan
 	@Override
 	public void perform(Site site) throws IOException {
 		List<String> carried = List.copyOf(collected.files().keySet());
-		for (Bundle whole : BundleExport.installers(design.parsed(), design.plan(), Optional.of(collected))) {
+		for (Bundle whole : BundleExport.installers(change.later().parsed(), change.later().plan(),
+				new EarlierVersion(change.earlier().parsed(), change.earlier().plan()), collected)) {
 			String node = whole.top();
 			List<FileChange> own = files.stream().filter(file -> file.node().equals(node)).toList();
 			if (own.isEmpty()) {

@@ -105,7 +105,7 @@ public final class PlanRun {
 	private Map<String, String> uploads() throws IOException {
 		Design design = proposal.design();
 		Map<String, String> scripts = new HashMap<>();
-		for (Bundle bundle : BundleExport.installers(design.parsed(), design.plan(), Optional.empty())) {
+		for (Bundle bundle : BundleExport.installers(design.parsed(), design.plan())) {
 			scripts.put(bundle.top(), BundleUpload.script(bundle, Scripts.STATE + "/bundle")
 					+ design.practice().map(p -> Scripts.print(p.preparation(bundle.top())) + " | sh\n").orElse(""));
 		}

@@ -41,11 +41,11 @@ public final class Draft {
 	 * @param leftFiles  the paths whose files the services may go on without
 	 * @param isEstimate whether an offline plan stands for an apply, and not for a change without SSH
 	 * @param collected      the folder from which the nodes get packages, images and files
-	 * @param renewing   the design for which that folder also replaces the user's own files
+	 * @param renewing   the change for which that folder also replaces the user's own files
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, boolean isEstimate,
-			Optional<CollectedItems> collected, Optional<Design> renewing) {
+			Optional<CollectedItems> collected, Optional<Renewal> renewing) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
 			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty(),
@@ -72,10 +72,14 @@ public final class Draft {
 					collected, renewing);
 		}
 
-		public Inputs with(Optional<CollectedItems> folder, Optional<Design> renewed) {
+		public Inputs with(Optional<CollectedItems> folder, Optional<Renewal> renewed) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles,
 					isEstimate, folder, renewed);
 		}
+	}
+
+	/** The two designs of a change that an export carries, whichever way it goes now. */
+	public record Renewal(Design earlier, Design later) {
 	}
 
 	private final Inputs inputs;
@@ -130,7 +134,7 @@ public final class Draft {
 		return inputs.collected();
 	}
 
-	public Optional<Design> renewingDesign() {
+	public Optional<Renewal> renewal() {
 		return inputs.renewing();
 	}
 

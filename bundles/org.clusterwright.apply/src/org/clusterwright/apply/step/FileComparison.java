@@ -19,6 +19,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
+import org.clusterwright.core.bundle.packing.SuppliedFile;
 import org.clusterwright.core.output.diff.TextLines;
 import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.core.output.write.SecretSource;
@@ -107,7 +108,7 @@ public final class FileComparison {
 				+ "\\.conf|drbd\\.d/global_common\\.conf|sysconfig/(nfs|network|ip6?tables)|.*/pg_hba\\.conf)")) {
 			return false;
 		}
-		if (FileKind.of(path) == FileKind.SBD || isUsersOwn(path)) {
+		if (FileKind.of(path) == FileKind.SBD) {
 			return false;
 		}
 		// No design installs a link, so this one was there before, or has been put back.
@@ -118,12 +119,19 @@ public final class FileComparison {
 		Optional<NativeFile> earlier = previous.flatMap(p -> p.file(node.name(), path));
 		return earlier.filter(f -> f instanceof NativeFile.Whole && withPlaceholders(text, f.content().text())
 				.equals(f.content().text())).isPresent() || node.isFromBundle(path)
-				&& !(earlier.orElse(null) instanceof NativeFile.Patch);
+				&& !(earlier.orElse(null) instanceof NativeFile.Patch) && !isUsersOwn(node.name(), path);
 	}
 
-	/** A bundle installs such a file as it does the design's, but no design generates it. */
-	private boolean isUsersOwn(String path) {
-		return PackingList.of(design.cluster(), design.plan()).of(PackingItem.Kind.FILE).stream()
+	/**
+	 * A bundle installs such a file as it does the design's, but no design has its content, so no rollback could bring it
+	 * back. Keys and certificates stay also when no design names them anymore.
+	 */
+	private boolean isUsersOwn(String node, String path) {
+		if (previous.flatMap(old -> old.file(node, path)).isPresent()) {
+			return false;
+		}
+		return SuppliedFile.isNamedForTls(path) || Stream.concat(Stream.of(design), previous.stream())
+				.flatMap(one -> PackingList.of(one.cluster(), one.plan()).of(PackingItem.Kind.FILE).stream())
 				.anyMatch(item -> (path + "/").startsWith(item.name().replaceFirst("/?$", "/")));
 	}
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @StartsPrograms
 class FileRenewalTest {
 	private static final String TEXT = """
-			cluster c version 1 {
+			cluster c version 2 {
 			stack debian12
 			network lan 192.0.2.0/24 on nic eno1 cluster
 			fence-device bmc per node agent fence_ipmilan { username admin  password x1  lanplus yes }
@@ -55,6 +55,7 @@ class FileRenewalTest {
 			}
 			""";
 	private static final Design DESIGN = SimulatedCluster.design(TEXT);
+	private static final Design EARLIER = SimulatedCluster.design(TEXT.replace("version 2", "version 1"));
 
 	@TempDir
 	Path root;
@@ -99,7 +100,7 @@ class FileRenewalTest {
 				.forEach((heading, text) -> all.put(heading, new Fact.Known<>(text)));
 		ClusterState state = new ClusterState(List.of(SurveyedNode.of("n1", all)), Map.of());
 		return ChangePlanner.plan(new Draft.Inputs(DESIGN, Optional.of(DESIGN), state, SecretSource.NONE, true, isRollback)
-				.with(Optional.of(collected), Optional.of(DESIGN)).asEstimate(), Optional.empty()).plan();
+				.with(Optional.of(collected), Optional.of(new Draft.Renewal(EARLIER, DESIGN))).asEstimate(), Optional.empty()).plan();
 	}
 
 	private void perform(ChangePlan plan) throws IOException {
@@ -131,8 +132,17 @@ class FileRenewalTest {
 	}
 
 	@Test
+	void goingBackFromACorrectedExportRestoresTheFilesFromBeforeTheFaultyOne() throws IOException {
+		perform(plan(export("faulty"), false));
+		Path corrected = export("corrected");
+		perform(plan(corrected, false));
+		perform(plan(corrected, true));
+		assertEquals("644 600 first secret-first", files());
+	}
+
+	@Test
 	void anOldBundleIsRefusedAndLeavesNothingPending() throws IOException {
-		perform(plan(export("second"), false));
+		site.run("n1", "sh " + export("second") + "/install.sh --yes");
 		ChangePlan stale = plan(root.resolve("first/n1"), false);
 		String failure = assertThrows(CommandFailure.class, () -> perform(stale)).getMessage();
 		assertTrue(failure.contains("newer versions of these files"), failure);
@@ -162,7 +172,12 @@ class FileRenewalTest {
 				+ "/var/lib/clusterwright/c/*/journal").output();
 		SurveyedNode node = new SurveyedNode("n1", Map.of("installed", installed, "file /etc/site/a.crt", "first\n"));
 		assertEquals(List.of(), removed(DESIGN, node));
-		assertEquals(List.of("/etc/site/a.crt"), removed(SimulatedCluster.design(TEXT.replace("a.crt", "b.crt")), node));
+		assertEquals(List.of(), removed(SimulatedCluster.design(TEXT.replace("a.crt", "b.crt")), node));
+
+		SurveyedNode other = new SurveyedNode("n1", Map.of("installed", installed.replace("a.crt", "chain"),
+				"file /etc/site/chain", "first\n"));
+		assertEquals(List.of(), removed(SimulatedCluster.design(TEXT.replace("a.crt", "chain")), other));
+		assertEquals(List.of("/etc/site/chain"), removed(DESIGN, other));
 	}
 
 	private static List<String> removed(Design design, SurveyedNode node) {

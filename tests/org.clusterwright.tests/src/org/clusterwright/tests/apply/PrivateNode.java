@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 import org.clusterwright.apply.nodes.BundleUpload;
@@ -41,8 +40,7 @@ final class PrivateNode {
 		if (design.cluster().stack().name().toString().startsWith("el")) {
 			Files.createSymbolicLink(root.resolve("bin/sh"), Path.of("/bin/bash"));
 		}
-		Tool.run(root, Map.of(), BundleUpload.script(
-				BundleExport.installers(design.parsed(), design.plan(), Optional.empty()).getFirst(),
+		Tool.run(root, Map.of(), BundleUpload.script(BundleExport.installers(design.parsed(), design.plan()).getFirst(),
 				root + "/bundle"), "sh", "-e").assertOk();
 	}
 

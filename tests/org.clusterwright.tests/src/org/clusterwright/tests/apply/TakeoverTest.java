@@ -311,7 +311,7 @@ class TakeoverTest {
 		Design design = design(imported());
 		assertFalse(design.text("node1", "/etc/hosts").isEmpty());
 		assertEquals(List.of("files/etc/corosync/corosync.conf", "files/etc/pacemaker/cib.xml"),
-				BundleExport.installers(design.parsed(), design.plan(), Optional.empty()).getFirst().entries().stream()
+				BundleExport.installers(design.parsed(), design.plan()).getFirst().entries().stream()
 						.map(BundleEntry::path).filter(path -> path.matches("(files|patches)/.*")).sorted().toList());
 	}
 }

@@ -36,6 +36,7 @@ class CommandReferenceTest {
 	/** ReleasedChainsTest and the tests of these commands check their fields. */
 	private static final Set<String> OF_CHANGES = Set.of("cli/ApplyDialog", "cli/DriftCommand", "cli/HistoryCommand",
 			"cli/OperateCommand", "cli/OperatePrinter", "cli/RollbackCommand", "cli/ChangeSession",
+			"cli/ApplyCommand",
 			"cli/SupportCommand");
 	/** For each heading of the JSON section, the classes that write its fields. */
 	private static final Map<String, List<String>> WRITERS = Map.ofEntries(

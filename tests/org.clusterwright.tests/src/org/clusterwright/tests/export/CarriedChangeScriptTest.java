@@ -1,7 +1,6 @@
 package org.clusterwright.tests.export;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,7 +39,7 @@ class CarriedChangeScriptTest {
 		site.exportChange("");
 		Shellcheck.assertClean(root.resolve("out/c-site/next.sh"));
 		site.shell("chmod -R a-x,a+X out");
-		assertSays(0, "To undo the change, run: sh /root/n1/next.sh --back", site.start("n1", "", ""));
+		site.start("n1", "", "").assertOk();
 		site.shell("mv out unplugged; echo 4 > exit");
 		assertSays(3, "The command is: sh /root/n1/next.sh --back", site.run("n1", "sh /root/n1/next.sh --back", ""));
 		assertEquals(4, site.run("n1", "sh /root/n1/next.sh operate reboot n1", "").exit());
@@ -53,9 +52,16 @@ class CarriedChangeScriptTest {
 		site.exportChange("");
 		site.assertOnlySays(0, "n1", "sh " + site.bundle("n1") + "/next.sh --list", "The change");
 		site.shell("echo 1 > exit");
-		Tool.Result refused = site.start("n1", "", "");
-		assertSays(1, "--pair", refused);
-		assertFalse(refused.output().contains("undo"), refused.output());
+		assertSays(1, "--pair", site.start("n1", "", ""));
+	}
+
+	@Test
+	void aChangeOfOnlyAPasswordIsNotTakenForTheBuild() throws IOException {
+		site.exportChange("");
+		site.shell("mv out change");
+		Exports.write(site.request(2));
+		String id = "sed -n 's/^id=\\([^ ]*\\).*/\\1/p' ";
+		assertNotEquals(site.shell(id + "out/n1/next/build"), site.shell(id + "change/n1/next/build"));
 	}
 
 	@Test
@@ -83,7 +89,7 @@ class CarriedChangeScriptTest {
 		Tool.require("gpg");
 		site.exportChange("sealed");
 		assertSays(1, "stays sealed", site.start("n1", "", "wrong\n"));
-		assertSays(0, "To undo", site.start("n1", "", "open sesame\n"));
+		site.start("n1", "--back", "open sesame\n").assertOk();
 		assertEquals("bmc=s3cret", site.log().getLast());
 		site.shell("! grep -rl s3cret n1 out; [ ! -e \"$(grep -o '/dev/shm/[^/]*' log | head -n 1)\" ]");
 	}
@@ -96,7 +102,7 @@ class CarriedChangeScriptTest {
 		String key = site.next("n1", "--pair", "new\n").assertOk().output().replaceFirst("(?s).*secret: (\\S+).*", "$1");
 		assertSays(0, "That is not the key", site.next("n2", "--pair", "0000\n" + key.toLowerCase() + "\n"));
 		String line = site.shell("cat n1/root/.ssh/authorized_keys");
-		assertTrue(line.matches("ecdsa-sha2-nistp256 \\S+ clusterwright-next@c\n"), line);
+		assertTrue(line.matches("from=\"192.0.2.0/24\" ecdsa-sha2-nistp256 \\S+ clusterwright-next@c\n"), line);
 		assertEquals("ssh-rsa AAAA mine\n" + line, site.shell("cat n2/root/.ssh/authorized_keys"));
 
 		// It answers as the node that ~/answers names, and leaves that name as its host key.
@@ -107,6 +113,11 @@ class CarriedChangeScriptTest {
 		site.shell("echo n2 > answers");
 		assertSays(0, "no login to n1: it has another key", site.next("n1", "status", ""));
 		assertEquals("n2", site.log().getLast());
+
+		// A change may bring another subnet.
+		site.shell("sed -i s/192.0.2.0/10.0.0.0/ n1/root/.ssh/authorized_keys");
+		site.next("n1", "", "").assertOk();
+		assertEquals(line, site.shell("cat n1/root/.ssh/authorized_keys"));
 
 		site.next("n2", "--unpair", "").assertOk();
 		assertEquals("ssh-rsa AAAA mine\n", site.shell("cat n2/root/.ssh/authorized_keys"));
@@ -122,7 +133,7 @@ class CarriedChangeScriptTest {
 		String key = site.next("n1", "--pair", "new\n").output().replaceFirst("(?s).*secret: (\\S+).*", "$1\n");
 		site.shell("mkdir -p n1/var/lib/pacemaker/cib; echo '<primitive id=\"a\"/>' > n1/var/lib/pacemaker/cib/cib.xml");
 		site.assertOnlySays(1, "n1", "sh " + site.bundle("n1") + "/next.sh --join", "so the node is not new");
-		assertSays(0, "Run this on a node of the running cluster", site.next("n2", "--join", key));
+		assertSays(0, "on a node of the running cluster", site.next("n2", "--join", key));
 		site.shell("test -f n2/var/lib/clusterwright-apply/marks/new");
 	}
 }

@@ -133,7 +133,7 @@ final class SiteNodes {
 		return run(node, "sh " + root + "/out/c-site/next.sh " + arguments, input);
 	}
 
-	private BundleRequest request(int version) {
+	BundleRequest request(int version) {
 		return Exports.request(design(version, "").replace("password x1", "password secret bmc"), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
 				root.resolve("out"), BundleFormat.DIRECTORY);
 	}

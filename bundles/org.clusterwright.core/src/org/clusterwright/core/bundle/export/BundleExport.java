@@ -25,8 +25,10 @@ import org.clusterwright.core.bundle.RpmArchive;
 import org.clusterwright.core.bundle.Tarball;
 import org.clusterwright.core.bundle.packing.BundledChange;
 import org.clusterwright.core.bundle.packing.CollectedItems;
+import org.clusterwright.core.bundle.packing.EarlierVersion;
 import org.clusterwright.core.bundle.packing.SecretFiles;
 import org.clusterwright.core.bundle.packing.Shipment;
+import org.clusterwright.core.document.Document;
 import org.clusterwright.core.files.OpenDirectory;
 import org.clusterwright.core.files.OutputLock;
 import org.clusterwright.core.files.TreeScan;
@@ -118,10 +120,21 @@ public final class BundleExport {
 	}
 
 	/** The bundle of each node of the plan, with its managed files and scripts but no documents. Nothing is written. */
-	public static List<Bundle> installers(ParsedDesign design, Plan plan, Optional<CollectedItems> collected)
-			throws IOException {
+	public static List<Bundle> installers(ParsedDesign design, Plan plan) throws IOException {
+		return installers(design, plan, Optional.empty(), Optional.empty());
+	}
+
+	/** The same as the bundles of a change, with these of the user's files. */
+	public static List<Bundle> installers(ParsedDesign design, Plan plan, EarlierVersion earlier,
+			CollectedItems collected) throws IOException {
+		BundledChange change = new BundledChange(earlier, _ -> new Document("", "", List.of()));
+		return installers(design, plan, Optional.of(change), Optional.of(collected));
+	}
+
+	private static List<Bundle> installers(ParsedDesign design, Plan plan, Optional<BundledChange> change,
+			Optional<CollectedItems> collected) throws IOException {
 		BundleContents contents = new BundleContents(new BundleRequest("", design, plan, List.of(), BundleFormat.TAR_GZ,
-				Path.of(""), Optional.empty(), Optional.empty(), 0), Optional.empty(), false, collected);
+				Path.of(""), Optional.empty(), Optional.empty(), 0), change, false, collected);
 		List<Bundle> bundles = new ArrayList<>();
 		for (NodeTree tree : plan.trees()) {
 			bundles.add(contents.of(tree));

@@ -47,6 +47,8 @@ public final class NextScript {
 	}
 
 	void addChange(Document procedure) {
+		// A new password alone changes nothing else, and the bundle must not be taken for that of the build.
+		identity.append("change");
 		List<Block> blocks = procedure.blocks();
 		int back = (int) blocks.stream().takeWhile(block -> !(block instanceof Block.Heading heading
 				&& heading.title().equals(BundledChange.GOING_BACK))).count();
@@ -56,16 +58,20 @@ public final class NextScript {
 		}
 	}
 
-	/** Each node has its addresses on the cluster's network in all of these designs, or else its name. */
+	/** Logins go over the cluster's network, as each of these designs has it. */
 	void addNodes(List<EffectiveCluster> designs) {
 		Map<String, Set<String>> addresses = new LinkedHashMap<>();
+		Set<String> subnets = new LinkedHashSet<>();
 		for (EffectiveCluster design : designs) {
+			design.networks().clusterNetwork().ifPresent(network -> design.subnets().all(network)
+					.forEach(subnet -> subnets.add(subnet.value().toString())));
 			for (EffectiveNode node : design.nodes()) {
 				addresses.computeIfAbsent(node.name().value(), _ -> new LinkedHashSet<>()).add(design.networks()
 						.clusterNetwork().flatMap(network -> design.networks().address(node, network))
 						.map(address -> address.value().toString()).orElse(node.systemName().value()));
 			}
 		}
+		addText("subnets", subnets.isEmpty() ? "*" : String.join(",", subnets));
 		addText("nodes", addresses.entrySet().stream()
 				.map(node -> node.getKey() + " " + String.join(" ", node.getValue())).collect(Collectors.joining("\n")));
 	}

@@ -53,7 +53,11 @@ public record SuppliedFile(String path, PackingItem item) {
 
 	/** The ending also finds a form that is not known here, so that it does not stay behind alone. */
 	private boolean isCredential(Shipment shipment) {
-		return content(shipment).isCredential() || FOR_TLS.matcher(path).matches();
+		return content(shipment).isCredential() || isNamedForTls(path);
+	}
+
+	public static boolean isNamedForTls(String path) {
+		return FOR_TLS.matcher(path).matches();
 	}
 
 	/** Whether MANIFEST can name the path. */

@@ -36,7 +36,7 @@ make_change() { # options
 	if [ ! -d "$here/back" ] && is_own_node; then
 		require_own_node
 		join_node
-		return
+		return 3
 	fi
 	! is_own_node || [ "$user" = 0 ] || die "run this as root"
 	ask_about_earlier_script
@@ -45,17 +45,11 @@ make_change() { # options
 	again=$(call "$program")
 	! has_option --back "$@" || again="$again --back"
 	case $status in
-	0) say "" ;;
-	3) return 3 ;;
+	0 | 3) return $status ;;
 	4) say "The command is:$newline    $again"; return 3 ;;
 	*)
 		! is_member || [ -z "$strangers" ] || show "If a login has failed, run \"sh $program --pair\" on each node. To use \
 an account with sudo instead, add \"--user NAME\". Without logins, follow $here/change.html." >&2
 		return $status ;;
 	esac
-	if has_option --back "$@"; then
-		say "To make the change again, run:$newline    $(call "$program") --again"
-	else
-		say "To undo the change, run:$newline    $(call "$program") --back"
-	fi
 }

@@ -18,6 +18,9 @@ print_private_key() {
 	say "-----END EC PRIVATE KEY-----"
 }
 
+# Whoever has seen the short key must also be on the cluster's network.
+sources() { say "from=\"$(cat "$here/next/subnets")\""; }
+
 revoke_login() {
 	[ ! -f $authorized ] || sed -i --follow-symlinks "/ clusterwright-next@$cluster\$/d" $authorized
 }
@@ -29,7 +32,7 @@ allow_login() { # the short key
 		ssh-keygen -q -p -P '' -N '' -f "$login/id.new" > /dev/null && public=$(ssh-keygen -y -f "$login/id.new") &&
 		revoke_login || return
 	[ -z "$(tail -c 1 $authorized 2> /dev/null)" ] || say "" >> $authorized
-	(umask 077 && say "${public% } clusterwright-next@$cluster" >> $authorized) || return
+	(umask 077 && say "$(sources) ${public% } clusterwright-next@$cluster" >> $authorized) || return
 	! command -v restorecon > /dev/null || restorecon -R "${authorized%/*}"
 	sync $authorized "$login/id.new" && mv -f "$login/id.new" "$login/id"
 }
@@ -39,26 +42,30 @@ allow_derived_login() {
 }
 
 # Leaves the host's key in the file. A stranger can accept our login, but cannot know the short key.
-is_that_node() { # node, address, file
+is_that_node() { # node, address, file, a command to run there first
 	nonce=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
 	: > "$3"
 	proof=$(ssh -n -F /dev/null -i "$login/id" -o IdentitiesOnly=yes -o IdentityAgent=none -o BatchMode=yes \
 		-o ConnectTimeout=5 -o StrictHostKeyChecking=accept-new -o "UserKnownHostsFile=$3" -o UpdateHostKeys=no \
 		-o GlobalKnownHostsFile=/dev/null -o "HostKeyAlias=$1" -o CheckHostIP=no -o LogLevel=ERROR \
-		-o ServerAliveInterval=5 "root@$2" "{ echo $nonce; cat $login/key $login/node; } | sha256sum" 2> "$3.said") &&
+		-o ServerAliveInterval=5 "root@$2" "$4 && { echo $nonce; cat $login/key $login/node; } | sha256sum" \
+		2> "$3.said") &&
 		[ "${#nonce}" = 32 ] && [ "$(say "$proof" | tail -n 1)" = "$({ say "$nonce"; cat "$login/key"; say "$1"; } |
 			sha256sum)" ]
 }
 
 # Writes an SSH configuration for all nodes, and sets $strangers to those without a login. During a change of addresses,
 # a node has either of its two.
-find_nodes() { # directory
-	strangers=''
+find_nodes() { # directory, the command that is to run
+	strangers='' first=:
+	# The change may move the nodes to another subnet.
+	[ "$2" != apply ] ||
+		first="sed -i --follow-symlinks '/ clusterwright-next@$cluster\$/s|^from=[^ ]*|$(sources)|' $authorized"
 	: > "$1/config" && : > "$1/known_hosts" || die "cannot write to $1"
 	while read -r name addresses; do
 		found=''
 		for address in $addresses; do
-			! is_that_node "$name" "$address" "$1/seen" || { found=$address; break; }
+			! is_that_node "$name" "$address" "$1/seen" "$first" || { found=$address; break; }
 		done
 		if [ -n "$found" ]; then
 			cat "$1/seen" >> "$1/known_hosts"
@@ -79,7 +86,7 @@ find_nodes() { # directory
 	END
 }
 logins_work() (
-	is_paired && make_scratch && find_nodes "$scratch" && [ -z "$strangers" ] || exit
+	is_paired && make_scratch && find_nodes "$scratch" none && [ -z "$strangers" ] || exit
 	say "Root can log in to every node."
 )
 
@@ -104,7 +111,8 @@ join_node() {
 	# A build may have installed the cluster's files. This tells a plan that the node is new all the same.
 	mkdir -p $apply_state/marks || die "cannot write to $apply_state"
 	record $apply_state/marks/new ""
-	say "$node is ready. Run this on a node of the running cluster:$newline    sh $program apply"
+	say "$node is ready to be set up. Run this from the same export on a node of the running cluster:"
+	say "    sh $cluster-site/$program apply"
 }
 show_how_to_join() {
 	show "If the cluster has run before, and a node was reinstalled, run \"sh $program --pair\" on a node that works, \

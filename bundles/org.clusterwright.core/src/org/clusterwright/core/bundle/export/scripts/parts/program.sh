@@ -130,7 +130,7 @@ run_program() { # command, its arguments
 		elif [ -f "$here/change.md" ]; then
 			die "$node is new in this change, so use the bundle of another node"
 		fi
-		has_option '--secrets|--back' "$@" || ! open_secrets || set -- "$@" --secrets "$opened"
+		has_option --secrets "$@" || ! open_secrets || set -- "$@" --secrets "$opened"
 		if ! has_option --packages "$@" && listed "$here/SHA256SUMS" '(packages|images|supplied)/.*' > /dev/null; then
 			! listed "$here/SHA256SUMS" 'files\.gpg' > /dev/null || ask_passphrase
 			open_seal || die "$why. Nothing was changed"
@@ -140,7 +140,7 @@ run_program() { # command, its arguments
 	: > "$scratch/passphrase"
 	passphrase='' strangers=all
 	if is_paired && ! has_option '-F.*|--user|--password-file|--network' "$@"; then
-		find_nodes "$scratch"
+		find_nodes "$scratch" "$verb"
 		set -- "$@" -F "$scratch/config"
 	fi
 	CLUSTERWRIGHT_SCRIPT="$here/$program" "$launcher" "$verb" "$design" "$@" 8>&-
