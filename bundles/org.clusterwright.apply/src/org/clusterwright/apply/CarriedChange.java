@@ -78,7 +78,7 @@ public final class CarriedChange {
 				return entry.number();
 			}
 		}
-		throw new Refusal(RefusalCode.UNKNOWN_NAME, "the cluster's history has no entry with the design that this change "
-				+ "was exported from. Choose an entry for rollback --to");
+		throw new Refusal(RefusalCode.UNKNOWN_NAME, "the cluster's history has no entry with the design that this "
+				+ "change was exported from. Choose an entry for rollback --to");
 	}
 }

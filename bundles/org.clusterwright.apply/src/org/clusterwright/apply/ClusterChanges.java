@@ -170,7 +170,8 @@ public final class ClusterChanges implements AutoCloseable {
 			throw new IOException("apply installs no packages with the stack " + stack.name());
 		}
 		PackingList list = PackingList.of(design.cluster(), design.plan());
-		collected = Optional.of(CollectedFolder.isBundle(folder) ? CollectedFolder.readBundle(folder, unsealed, stack, list)
+		collected = Optional.of(CollectedFolder.isBundle(folder)
+				? CollectedFolder.readBundle(folder, unsealed, stack, list)
 				: CollectedFolder.read(folder, stack, list));
 	}
 

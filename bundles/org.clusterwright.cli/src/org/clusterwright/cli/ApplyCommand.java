@@ -47,7 +47,8 @@ final class ApplyCommand extends Verb {
 		}
 		Optional<SavedPlan> read = SavedPlan.read(Path.of(name));
 		if ((call.has(BACK) || call.has(AGAIN))
-				&& (call.has(BACK) == call.has(AGAIN) || !EarlierDesign.isGiven(call.arguments()) || read.isPresent())) {
+				&& (call.has(BACK) == call.has(AGAIN) || !EarlierDesign.isGiven(call.arguments())
+						|| read.isPresent())) {
 			throw call.usageError("give only one of " + BACK + " and " + AGAIN + ", with a design and --since");
 		}
 		if (read.isEmpty()) {

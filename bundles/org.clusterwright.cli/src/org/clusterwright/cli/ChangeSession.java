@@ -309,8 +309,8 @@ final class ChangeSession {
 
 	static void addCarryingOptions(Syntax syntax) {
 		syntax.text("A bundle's next.sh gives these; see docs/run/offline.md.")
-				.option(EarlierDesign.OPTION, "OLD", "the design that a cluster without a history has. Your own files in "
-						+ "--packages then replace the nodes' versions.")
+				.option(EarlierDesign.OPTION, "OLD", "the design that a cluster without a history has. Your own files "
+						+ "in --packages then replace the nodes' versions.")
 				.option("--unsealed", "DIR", "where the sealed files of the bundle in --packages are decrypted");
 	}
 

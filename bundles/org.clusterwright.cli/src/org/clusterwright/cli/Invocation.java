@@ -243,6 +243,7 @@ final class Invocation implements AutoCloseable {
 	}
 
 	private String pasted(String text) {
-		return operands().isEmpty() ? text : new PastedCommands(operands().getFirst(), arguments, environment()).in(text);
+		return operands().isEmpty() ? text
+				: new PastedCommands(operands().getFirst(), arguments, environment()).in(text);
 	}
 }

@@ -29,8 +29,8 @@ final class Unseal extends Verb {
 		Path file = Path.of(ChangeSession.operand(call));
 		String passphrase = call.value(PASSPHRASE).isPresent()
 				? SecretFile.firstLine(Path.of(call.value(PASSPHRASE).get()))
-				: call.ask("Passphrase: ", true).orElseThrow(() -> call.usageError("there is no terminal to ask at; use "
-						+ PASSPHRASE));
+				: call.ask("Passphrase: ", true)
+						.orElseThrow(() -> call.usageError("there is no terminal to ask at; use " + PASSPHRASE));
 		call.write(new String(SecretSeal.open(file, passphrase), StandardCharsets.UTF_8));
 		return OK;
 	}

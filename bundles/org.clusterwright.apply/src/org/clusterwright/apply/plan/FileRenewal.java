@@ -116,8 +116,9 @@ public record FileRenewal(Draft.Renewal change, CollectedItems collected, List<F
 					whole.entries().stream().filter(entry -> !carried.contains(entry.path())).toList());
 			// MANIFEST allows no path that a shell would split.
 			site.run(node, BundleUpload.script(scripts, Scripts.STATE + "/renewal") + Install.keep(own) + "state="
-					+ Scripts.STATE + " carried='" + String.join(" ", carried) + "' options='" + String.join(" ", options)
-					+ "' paths='" + String.join(" ", own.stream().map(FileChange::path).toList()) + "'\n"
+					+ Scripts.STATE + " carried='" + String.join(" ", carried) + "' options='"
+					+ String.join(" ", options) + "' paths='"
+					+ String.join(" ", own.stream().map(FileChange::path).toList()) + "'\n"
 					+ DataLines.text(FileRenewal.class, "renew.sh"));
 		}
 	}

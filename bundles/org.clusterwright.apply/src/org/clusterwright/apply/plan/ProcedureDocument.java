@@ -131,8 +131,9 @@ public final class ProcedureDocument {
 				? Secrets.namesIn(design.text(leader(), LiveCib.PATH)) : Set.of();
 		if (!names.isEmpty()) {
 			out.text((hasScript() ? "`sh next.sh` loads each sealed password that differs from the cluster's, and asks "
-					+ "the fence devices first. " : "") + "By hand, the cluster keeps the passwords that it has. To load "
-					+ "a new one for the secret " + WordList.of(names.stream().map(RichText::value).toList()) + ", follow \""
+					+ "the fence devices first. " : "") + "By hand, the cluster keeps the passwords that it has. "
+					+ "To load a new one for the secret "
+					+ WordList.of(names.stream().map(RichText::value).toList()) + ", follow \""
 					+ Headings.PASSWORD + "\" in the runbook: " + RichText.value(LoadCommand.SCRIPT
 							+ " --replace --new-secret NAME") + " asks the fence devices first.");
 		}

@@ -17,7 +17,6 @@ import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.bundle.packing.SuppliedFile;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep.Kind;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.model.agents.NeededPaths;
 import org.clusterwright.model.stack.Stacks;

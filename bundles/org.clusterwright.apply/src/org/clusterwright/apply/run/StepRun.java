@@ -191,7 +191,8 @@ public final class StepRun {
 				site.log("Not every node has the end of this in its journal: " + unrecorded.getMessage());
 			}
 			return new ApplyOutcome(entry, Optional.of(site.withoutSecrets(message)),
-					site.warnings(), !(e instanceof ServiceFailure), Optional.of(code), site.clients().results(), false);
+					site.warnings(), !(e instanceof ServiceFailure), Optional.of(code), site.clients().results(),
+					false);
 		} finally {
 			site.heartbeat().stop();
 		}

@@ -123,8 +123,8 @@ public final class FileComparison {
 	}
 
 	/**
-	 * A bundle installs such a file as it does the design's, but no design has its content, so no rollback could bring it
-	 * back. Keys and certificates stay also when no design names them anymore.
+	 * A bundle installs such a file as it does the design's, but no design has its content, so no rollback could bring
+	 * it back. Keys and certificates stay also when no design names them anymore.
 	 */
 	private boolean isUsersOwn(String node, String path) {
 		if (previous.flatMap(old -> old.file(node, path)).isPresent()) {

@@ -99,8 +99,9 @@ class FileRenewalTest {
 		OfflineState.of(DESIGN, DESIGN).nodes().getFirst().sections()
 				.forEach((heading, text) -> all.put(heading, new Fact.Known<>(text)));
 		ClusterState state = new ClusterState(List.of(SurveyedNode.of("n1", all)), Map.of());
-		return ChangePlanner.plan(new Draft.Inputs(DESIGN, Optional.of(DESIGN), state, SecretSource.NONE, true, isRollback)
-				.with(Optional.of(collected), Optional.of(new Draft.Renewal(EARLIER, DESIGN))).asEstimate(), Optional.empty()).plan();
+		var inputs = new Draft.Inputs(DESIGN, Optional.of(DESIGN), state, SecretSource.NONE, true, isRollback)
+				.with(Optional.of(collected), Optional.of(new Draft.Renewal(EARLIER, DESIGN)));
+		return ChangePlanner.plan(inputs.asEstimate(), Optional.empty()).plan();
 	}
 
 	private void perform(ChangePlan plan) throws IOException {

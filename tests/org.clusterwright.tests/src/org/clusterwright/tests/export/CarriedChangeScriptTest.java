@@ -99,7 +99,8 @@ class CarriedChangeScriptTest {
 		Tool.require("ssh-keygen");
 		site.exportChange("");
 		site.shell("mkdir n2/root/.ssh; printf 'ssh-rsa AAAA mine' > n2/root/.ssh/authorized_keys");
-		String key = site.next("n1", "--pair", "new\n").assertOk().output().replaceFirst("(?s).*secret: (\\S+).*", "$1");
+		String key = site.next("n1", "--pair", "new\n").assertOk().output()
+				.replaceFirst("(?s).*secret: (\\S+).*", "$1");
 		assertSays(0, "That is not the key", site.next("n2", "--pair", "0000\n" + key.toLowerCase() + "\n"));
 		String line = site.shell("cat n1/root/.ssh/authorized_keys");
 		assertTrue(line.matches("from=\"192.0.2.0/24\" ecdsa-sha2-nistp256 \\S+ clusterwright-next@c\n"), line);
@@ -131,7 +132,8 @@ class CarriedChangeScriptTest {
 		Tool.require("ssh-keygen");
 		site.exportChange("");
 		String key = site.next("n1", "--pair", "new\n").output().replaceFirst("(?s).*secret: (\\S+).*", "$1\n");
-		site.shell("mkdir -p n1/var/lib/pacemaker/cib; echo '<primitive id=\"a\"/>' > n1/var/lib/pacemaker/cib/cib.xml");
+		site.shell("mkdir -p n1/var/lib/pacemaker/cib; "
+				+ "echo '<primitive id=\"a\"/>' > n1/var/lib/pacemaker/cib/cib.xml");
 		site.assertOnlySays(1, "n1", "sh " + site.bundle("n1") + "/next.sh --join", "so the node is not new");
 		assertSays(0, "on a node of the running cluster", site.next("n2", "--join", key));
 		site.shell("test -f n2/var/lib/clusterwright-apply/marks/new");

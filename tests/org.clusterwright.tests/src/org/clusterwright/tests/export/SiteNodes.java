@@ -38,7 +38,9 @@ import org.clusterwright.tests.Tool;
 import org.eclipse.core.runtime.NullProgressMonitor;
 import org.junit.jupiter.api.Assumptions;
 
-/** Nodes with an /etc, /var, /root, host name and boot ID of their own, and no network. Their bundles are in $HOME/out. */
+/**
+ * Nodes with an /etc, /var, /root, host name and boot ID of their own, and no network. Their bundles are in $HOME/out.
+ */
 final class SiteNodes {
 	static final String YES = "yes\n".repeat(20);
 	private static final String NODE = "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n";
@@ -134,8 +136,8 @@ final class SiteNodes {
 	}
 
 	BundleRequest request(int version) {
-		return Exports.request(design(version, "").replace("password x1", "password secret bmc"), NativeFormats.of(Stacks.named(StackName.DEBIAN12)),
-				root.resolve("out"), BundleFormat.DIRECTORY);
+		return Exports.request(design(version, "").replace("password x1", "password secret bmc"),
+				NativeFormats.of(Stacks.named(StackName.DEBIAN12)), root.resolve("out"), BundleFormat.DIRECTORY);
 	}
 
 	String bundle(String node) {

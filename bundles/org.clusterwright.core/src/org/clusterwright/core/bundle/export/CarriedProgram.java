@@ -114,7 +114,8 @@ public record CarriedProgram(Path home) {
 			write(files, part);
 			LocalFiles.of(part).flush(part);
 			try (Stream<Path> earlier = Files.list(archive.getParent())) {
-				for (Path old : earlier.filter(one -> one.toString().endsWith(".tgz") && !one.equals(archive)).toList()) {
+				for (Path old : earlier.filter(one -> one.toString().endsWith(".tgz") && !one.equals(archive))
+						.toList()) {
 					Files.deleteIfExists(old);
 				}
 			}

@@ -89,7 +89,8 @@ public final class CollectedFolder {
 
 	/** Whether it is an unpacked bundle, which has the same things in other places. */
 	public static boolean isBundle(Path folder) {
-		return Files.isRegularFile(folder.resolve(Manifest.NAME)) && Files.isRegularFile(folder.resolve(PackingFiles.NAME));
+		return Files.isRegularFile(folder.resolve(Manifest.NAME))
+				&& Files.isRegularFile(folder.resolve(PackingFiles.NAME));
 	}
 
 	/**
@@ -99,7 +100,8 @@ public final class CollectedFolder {
 	 */
 	public static CollectedItems readBundle(Path bundle, Optional<Path> unsealed, Stack stack, PackingList list)
 			throws IOException {
-		if (unsealed.isEmpty() && Files.readString(bundle.resolve(Bundle.SUMS)).contains("  " + SealedFiles.FILE + "\n")) {
+		if (unsealed.isEmpty()
+				&& Files.readString(bundle.resolve(Bundle.SUMS)).contains("  " + SealedFiles.FILE + "\n")) {
 			throw new IOException(bundle + " is a bundle with sealed files; run its next.sh");
 		}
 		CollectedFolder reader = new CollectedFolder(bundle, stack);
@@ -116,8 +118,9 @@ public final class CollectedFolder {
 			}
 			reader.files.putAll(own.files);
 		}
-		return new CollectedItems(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut, List.of(),
-				reader.contents(), PackingFiles.readModes(Files.readString(bundle.resolve(PackingFiles.NAME))));
+		return new CollectedItems(reader.files, reader.packages, reader.resolved, reader.sums, reader.leftOut,
+				List.of(), reader.contents(),
+				PackingFiles.readModes(Files.readString(bundle.resolve(PackingFiles.NAME))));
 	}
 
 	/**

@@ -73,7 +73,8 @@ public final class NextScript {
 		}
 		addText("subnets", subnets.isEmpty() ? "*" : String.join(",", subnets));
 		addText("nodes", addresses.entrySet().stream()
-				.map(node -> node.getKey() + " " + String.join(" ", node.getValue())).collect(Collectors.joining("\n")));
+				.map(node -> node.getKey() + " " + String.join(" ", node.getValue()))
+				.collect(Collectors.joining("\n")));
 	}
 
 	private void addText(String name, String lines) {

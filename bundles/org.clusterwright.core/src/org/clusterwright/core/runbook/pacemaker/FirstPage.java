@@ -25,8 +25,8 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 				+ "list names (" + Headings.link("Before you begin") + "). Install a minimal "
 				+ site.system().title() + " as " + names + ", and leave the cluster's disks blank ("
 				+ Headings.link(Software.TITLE) + ").");
-		out.text("**2. Copy each node's bundle to it,** with the export's folder " + RichText.value(site.name() + "-site")
-				+ " beside it, and unpack the bundle as root."
+		out.text("**2. Copy each node's bundle to it,** with the export's folder "
+				+ RichText.value(site.name() + "-site") + " beside it, and unpack the bundle as root."
 				+ (shown.size() < site.nodes().size() ? " On the other nodes, use their names." : ""));
 		shown.forEach(node -> out.run(RunbookCluster.on(node), site.packing().unpack(node.name().value())));
 		out.text("**3. Run the script,** in that directory. It installs the node and reboots it, so work at the "

@@ -38,7 +38,7 @@ allow_login() { # the short key
 }
 # For the build, whose own key also gives the cluster's keys, and is not kept.
 allow_derived_login() {
-	has key && allow_login "$(with_check login "$(derive "$progress/key" login 26 | pick $key_letters)")"
+	has key && allow_login "$(with_check login "$(derive "$progress/key" login 26 | pick "$key_letters")")"
 }
 
 # Leaves the host's key in the file. A stranger can accept our login, but cannot know the short key.
@@ -109,8 +109,8 @@ join_node() {
 	! has_services || die "this node's cluster has its services, so the node is not new. Nothing was changed"
 	ask_login_key ""
 	# A build may have installed the cluster's files. This tells a plan that the node is new all the same.
-	mkdir -p $apply_state/marks || die "cannot write to $apply_state"
-	record $apply_state/marks/new ""
+	mkdir -p "$apply_state/marks" || die "cannot write to $apply_state"
+	record "$apply_state/marks/new" ""
 	say "$node is ready to be set up. Run this from the same export on a node of the running cluster:"
 	say "    sh $cluster-site/$program apply"
 }
