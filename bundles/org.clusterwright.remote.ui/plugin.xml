@@ -368,6 +368,12 @@
     <command id="org.clusterwright.remote.ui.showDrift" name="%command.showDrift"
         description="%command.showDrift.description" categoryId="org.clusterwright.remote.ui.operate"
         defaultHandler="org.clusterwright.remote.ui.changes.PlanChangesHandler"/>
+    <command id="org.clusterwright.remote.ui.backup" name="%command.backup"
+        description="%command.backup.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.changes.BackupHandler"/>
+    <command id="org.clusterwright.remote.ui.restore" name="%command.restore"
+        description="%command.restore.description" categoryId="org.clusterwright.remote.ui.operate"
+        defaultHandler="org.clusterwright.remote.ui.changes.BackupHandler"/>
   </extension>
   <extension point="org.eclipse.ui.commandImages">
     <image commandId="org.clusterwright.remote.ui.planChanges" icon="icons/changes.svg"/>
@@ -380,6 +386,8 @@
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
       <command commandId="org.clusterwright.remote.ui.planChanges" mnemonic="g"/>
       <command commandId="org.clusterwright.remote.ui.showDrift" mnemonic="D"/>
+      <command commandId="org.clusterwright.remote.ui.backup" mnemonic="k"/>
+      <command commandId="org.clusterwright.remote.ui.restore" mnemonic="e"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.planChanges"/>

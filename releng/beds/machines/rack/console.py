@@ -22,7 +22,7 @@ ANSWERS: Answers = [
     (re.compile(r"Type 'yes' or 'y' to proceed, anything else to cancel: *$"), "yes"),
     (re.compile(r"\[y/n\]:? *$|\(y,N\) *$", re.I), "y"),
     (re.compile(r"Apply this to .*\? \(yes/no\) *$"), "yes"),
-    (re.compile(r"Passphrase of the bundle: *$"), PASSWORD),
+    (re.compile(r"[Pp]assphrase( of the bundle| (of|for) the backup)?: *$"), PASSWORD),
     (re.compile(r"([Pp]assword|Secret \S+|Enter (it again|password for new role)): *$"), PASSWORD),
     # The dialog of pinentry, which takes no line feed for the Enter key.
     (re.compile(r"<OK>.*<Cancel>", re.S), PASSWORD + "\r"),

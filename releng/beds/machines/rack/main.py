@@ -79,10 +79,12 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
-    arguments.is_offline = bool({"offline", "site"} & set(arguments.scenarios))
-    if arguments.is_offline and (not arguments.change or len(arguments.scenarios) > 1
-                                 or arguments.by_apply or arguments.stock or arguments.stack):
-        parser.error("the scenarios offline and site run alone, with --change FILE, and have their own way to build")
+    arguments.is_offline = bool({"offline", "site", "restore"} & set(arguments.scenarios))
+    if arguments.is_offline and (len(arguments.scenarios) > 1 or arguments.by_apply or arguments.stock
+                                 or arguments.stack):
+        parser.error("the scenarios offline, site and restore run alone, and have their own way to build")
+    if {"offline", "site"} & set(arguments.scenarios) and not arguments.change:
+        parser.error(f"the scenario {arguments.scenarios[0]} needs --change FILE")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:
@@ -126,7 +128,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
                 applier.repeat(lambda: first_steps.follow_plan(applier, folder), folder)
                 applier.repeat(lambda: first_steps.keep_looking_for_names(applier), folder)
             applier.converge(arguments.design, rack.design, folder)
-        elif "site" in arguments.scenarios:
+        elif {"site", "restore"} & set(arguments.scenarios):
             technician = Technician(administrator, arguments.kills)
             technician.build()
             if len(technician.typed) > MOST_TYPED_COMMANDS:

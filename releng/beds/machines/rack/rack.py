@@ -255,6 +255,16 @@ class Rack:
         self.consoles[name].run(f"date --set @{int(self.clock.now())}")
         self.note(f"a blank machine has taken the place of {name}")
 
+    def reinstall(self, names: list[str], bases: Path) -> None:
+        """Cuts the power, and installs the system anew. The other disks stay as they are."""
+        self.set_plugged(names, False)
+        for name in names:
+            disks.create(self.machines[name].hardware.drives[0], self.image, bases)
+        self.set_plugged(names, True)
+        in_parallel(lambda name: self.consoles[name].wait_until_booted(), names)
+        in_parallel(lambda name: self.consoles[name].run(START_NIC), names)
+        self.note(f"{' and '.join(names)} have a new system")
+
     def switch_off(self) -> None:
         for machine in self.machines.values():
             machine.power_off()

@@ -10,6 +10,7 @@ import offline
 import predictions
 import readiness
 import renumbering
+import site_restore
 import site_visit
 from design import Nic
 from runbook import find_section
@@ -231,7 +232,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
-    "site": site_visit.site,
+    "site": site_visit.site, "restore": site_restore.restore,
     "drill": jobs.drill, "renumber": renumbering.renumber,
 }
 
@@ -250,7 +251,7 @@ def obstacle(name: str, trial: Trial) -> str:
     if name == "renumber" and (trial.changes[0].design.networks == design.networks or trial.applier.site
                                or trial.workload.transparent or not trial.workload.client_network()):
         return "it takes other subnets, a client that connects anew, and no stock machines"
-    if name in ("offline", "site") and not design.carried:
+    if name in ("offline", "site", "restore") and not design.carried:
         return "it has a build of its own, and runs only if it is named"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
         return "it takes PostgreSQL on Debian 12, and no stock machines"

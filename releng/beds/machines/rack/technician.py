@@ -17,7 +17,7 @@ HAND_OVER = re.compile(r"run this on (\S+):\n +(sh \S+ [\w.-]+)\n")
 KEY = re.compile(r"this key, which is secret: (\S+)")
 STEP = re.compile(r"^== \S+ step (\d+) of (\d+)", re.M)
 OVERLAP = "Leave this one running"
-REBOOT = "reboots now"
+REBOOT = re.compile("reboots now|reboots? in a moment")
 KEY_QUESTION = re.compile(r"Type the key that [^:]*: *$")
 # The shell gives the script a process group of its own.
 KILL = "kill -KILL -- -$(pgrep --oldest --full '^sh [^ ]*next[.]sh')"
@@ -100,7 +100,8 @@ class Technician:
                 screen = self.screen(node)
                 if last_words in screen:
                     return
-                if REBOOT in screen:
+                if REBOOT.search(screen):
+                    in_parallel(lambda name: self.rack.consoles[name].wait_until_booted(), self.rack.nodes)
                     continue
                 if not (hand_overs := HAND_OVER.findall(screen)):
                     raise Failure(f"on {node}, next.sh does not say how to go on:\n{screen[-2000:]}")
@@ -136,7 +137,7 @@ class Technician:
                 terminal.close()
                 self.administrator.terminals[node] = Terminal(terminal.console, terminal.transcript, terminal.directory,
                                                               terminal.answers)
-            elif REBOOT in output and status in (3, None):
+            elif REBOOT.search(output) and status in (3, 4, None):
                 self.administrator.await_reboot(terminal)
                 return
             elif "it is running already" in output:
@@ -151,7 +152,7 @@ class Technician:
         while not ended.wait(0.2):
             steps = STEP.findall(terminal.output)
             delay = self.kills.delay(int(steps[-1][0]), int(steps[-1][1])) if steps else None
-            if delay is not None and not ended.wait(delay) and REBOOT not in terminal.output:
+            if delay is not None and not ended.wait(delay) and not REBOOT.search(terminal.output):
                 if self.kills.take(f"{node} in step {STEP.findall(terminal.output)[-1][0]}"):
                     killed.set()
                     say(f"killing next.sh: {self.kills.done[-1]}")

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
+import org.clusterwright.apply.backup.ClusterBackup;
 import org.clusterwright.apply.client.ClientOptions;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drift.FoundDesign;
@@ -26,6 +27,7 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.CollectedSteps;
 import org.clusterwright.apply.plan.FileRenewal;
 import org.clusterwright.apply.plan.MembershipSteps;
+import org.clusterwright.apply.plan.RestoreSteps;
 import org.clusterwright.apply.plan.StackUpgrade;
 import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.ApplyOutcome;
@@ -35,6 +37,7 @@ import org.clusterwright.apply.run.Journal;
 import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.run.Preconditions;
 import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -115,6 +118,7 @@ public final class ClusterChanges implements AutoCloseable {
 	private List<String> leftFiles = List.of();
 	private Optional<CollectedItems> collected = Optional.empty();
 	private Optional<Draft.Renewal> renewing = Optional.empty();
+	private Optional<Backup> restoring = Optional.empty();
 	private String copy = "";
 	private boolean plansUpgrade;
 	private ClientOptions clients = ClientOptions.USUAL;
@@ -157,6 +161,29 @@ public final class ClusterChanges implements AutoCloseable {
 	 */
 	public void carry(Design earlier, Design later) {
 		renewing = Optional.of(new Draft.Renewal(earlier, later));
+	}
+
+	/** From now on, plans restore this backup. They are for the design that {@link #designIn} gives. */
+	public void restore(Backup backup) {
+		restoring = Optional.of(backup);
+	}
+
+	public static Design designIn(Backup backup, ClusterLanguage language) throws Refusal {
+		// A rule that is newer than the backup must not keep its cluster down.
+		Design design = Design.despiteErrors(language.validate(backup.design())).orElseThrow(() -> new Refusal(
+				RefusalCode.DESIGN, "this version of Clusterwright cannot read the design in " + backup));
+		RestoreSteps.requireRestorable(design);
+		return design;
+	}
+
+	/** @param given only says where the nodes are, if they know the design that was applied last */
+	public ClusterBackup.Result backup(Design given, SecretSource secrets) throws IOException {
+		Draft.Inputs inputs = surveyWithoutStorage(given);
+		Optional<Design> applied = inputs.previous();
+		if (applied.isPresent() && applied.get() != inputs.design()) {
+			inputs = surveyWithoutStorage(applied.get().asGenerated());
+		}
+		return new ClusterBackup(shells, inputs.leavingFiles(leftFiles)).take(secrets);
 	}
 
 	/**
@@ -253,6 +280,7 @@ public final class ClusterChanges implements AutoCloseable {
 		if (previous.isPresent() && previous.get() != design) {
 			new NodeSecrets(shells.mask()).learn(previous.get(), state.nodes());
 		}
+		restoring.ifPresent(backup -> backup.secrets().values().forEach(shells.mask()::add));
 		if (secrets != SecretSource.NONE) {
 			Secrets.usedIn(design.cluster().design()).keySet()
 					.forEach(name -> secrets.value(name).ifPresent(shells.mask()::add));
@@ -295,7 +323,7 @@ public final class ClusterChanges implements AutoCloseable {
 			if (!inputs.state().unreachable().isEmpty() && addPracticeNodes(inputs.design())) {
 				continue;
 			}
-			Proposal proposal = plan(FoundDesign.addedTo(inputs, language), rollback);
+			Proposal proposal = plan(restoring.isPresent() ? inputs : FoundDesign.addedTo(inputs, language), rollback);
 			// Under a lock, it is busy with somebody's apply. Of a service that is down, the user hears at once.
 			if (!proposal.result().isSettling() || inputs.state().lock().isPresent()
 					|| proposal.plan().refusals().containsValue(RefusalCode.NOT_IN_SERVICE)
@@ -316,7 +344,8 @@ public final class ClusterChanges implements AutoCloseable {
 	}
 
 	private Proposal plan(Draft.Inputs surveyed, int rollback) throws IOException {
-		Draft.Inputs inputs = surveyed.leavingFiles(leftFiles).with(collected, renewing);
+		Draft.Inputs given = surveyed.leavingFiles(leftFiles).with(collected, renewing);
+		Draft.Inputs inputs = restoring.map(given::from).orElse(given);
 		return new Proposal(UUID.randomUUID().toString(), inputs, ChangePlanner.plan(inputs, Optional.of(shells)),
 				rollback, copy);
 	}
@@ -351,6 +380,7 @@ public final class ClusterChanges implements AutoCloseable {
 			throw new Refusal(RefusalCode.NOT_READY,
 					"the cluster has no value for the secret " + WordList.of(plan.secrets()));
 		}
+		restoring = proposal.inputs().restoring();
 		Design design = proposal.design();
 		SecretSource secrets = proposal.inputs().secrets();
 		Optional<PracticeCluster> practice = practice(design);

@@ -78,7 +78,8 @@ final class ApplyDialog implements ApplyProgress {
 		}
 		steps = plan.steps().size();
 		call.interruptOnSignal();
-		return report(session.changes().apply(proposal, Consent.neededFor(plan), this));
+		return report(session.changes().apply(proposal, Consent.neededFor(plan), this),
+				proposal.inputs().restoring().isPresent());
 	}
 
 	private Proposal plan(Design design, int rollback) throws IOException {
@@ -133,7 +134,7 @@ final class ApplyDialog implements ApplyProgress {
 				+ WordList.of(consents.stream().map(CONSENT_FLAGS::get).toList()) + ", or the cluster's name typed";
 	}
 
-	private int report(ApplyOutcome outcome) {
+	private int report(ApplyOutcome outcome, boolean isRestore) {
 		JournalEntry entry = outcome.entry();
 		session.json().add("entry", new Gson().toJsonTree(entry));
 		session.addClients(outcome.clients());
@@ -144,9 +145,14 @@ final class ApplyDialog implements ApplyProgress {
 			session.addRefusals(Map.of(outcome.failure().get(), RefusalCode.HAND_OVER));
 			return Verb.INCOMPLETE;
 		} else if (outcome.failure().isPresent()) {
+			String advice = " Run apply again to do the rest, or rollback to undo them.";
+			if (isRestore) {
+				advice = entry.stepsDone() < steps ? " Run restore again to do the rest." : " Go on with apply.";
+			} else if (entry.rollback() > 0) {
+				advice = " Run rollback again to do the rest.";
+			}
 			call.complain(outcome.failure().get() + "\n" + entry.stepsDone() + " of " + steps + " steps are done."
-					+ (!outcome.isResumable() ? "" : entry.rollback() > 0 ? " Run rollback again to do the rest."
-							: " Run apply again to do the rest, or rollback to undo them."));
+					+ (outcome.isResumable() ? advice : ""));
 			session.addRefusals(Map.of(outcome.failure().get(), outcome.code().orElseThrow()));
 			return Verb.REFUSED;
 		}
@@ -179,12 +185,25 @@ final class ApplyDialog implements ApplyProgress {
 						+ "disk's older state")
 				.flag("--allow-delete", "allow deleting services; not needed with \"protect no\"")
 				.flag("--allow-undo", "allow undoing newer work or somebody else's; not needed with \"protect no\"")
-				.flag("--diff", "show new files and resources in full, not as one line each")
+				.with(ApplyDialog::addRunOptions)
+				.with(ChangeSession::addPlanningOptions)
+				.with(ApplyDialog::addExitCodes);
+	}
+
+	/** For a command that never needs more consent than a yes. */
+	static void addBuildOptions(Syntax syntax) {
+		syntax.flag(YES, "do not ask").with(ApplyDialog::addRunOptions);
+	}
+
+	private static void addRunOptions(Syntax syntax) {
+		syntax.flag("--diff", "show new files and resources in full, not as one line each")
 				.option("--break-lock", "ID", "first remove the lock that a crashed apply has left")
 				.flag("--json", "print the plan and the outcome as one JSON object; the log goes to standard error")
-				.with(ChangeSession::addClientOptions)
-				.with(ChangeSession::addPlanningOptions)
-				.text("Exit codes: 0 done, or nothing to do; 3 applied, but a restart is pending; 1 refused or "
+				.with(ChangeSession::addClientOptions);
+	}
+
+	static void addExitCodes(Syntax syntax) {
+		syntax.text("Exit codes: 0 done, or nothing to do; 3 applied, but a restart is pending; 1 refused or "
 						+ "failed; 2 usage or I/O error; 4 run it again after this machine's reboot.")
 				.with(ChangeSession::addLoginOptions);
 	}

@@ -9,7 +9,7 @@ enum CommandGroup {
 	DESIGN("Create a design, the text file that describes a cluster", "new", "import", "format", "migrate"),
 	TEST("Check and test a design", "validate", "what-if", "practice", "prove"),
 	WRITE("Write files and documents from a design", "generate", "show", "diagram", "runbook", "monitoring"),
-	CHANGE("Build or change a cluster over SSH", "plan", "apply", "drift", "history", "rollback"),
+	CHANGE("Build or change a cluster over SSH", "plan", "apply", "drift", "history", "rollback", "backup", "restore"),
 	OFFLINE("Set up nodes without SSH or without Internet", "export", "collect", "unseal"),
 	OPERATE("Operate and troubleshoot a running cluster", "status", "why", "logs", "operate", "ssh", "console",
 			"support"),

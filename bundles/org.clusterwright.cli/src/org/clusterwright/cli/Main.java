@@ -25,8 +25,8 @@ public final class Main {
 				new Import(), new Format(), new Show(), new Diagram(), new WhatIfVerb(), new RunbookVerb(),
 				new Unseal(), new MonitoringVerb(), new Migrate(), new Logs(), new Status(), new Why(), new Ssh(), new Console(),
 				new Practice(), new Prove(), new PlanCommand(), new ApplyCommand(), new DriftCommand(),
-				new HistoryCommand(), new RollbackCommand(), new OperateCommand(), new SupportCommand(), new Lsp(),
-				new Explain()));
+				new HistoryCommand(), new RollbackCommand(), new BackupCommand(), new RestoreCommand(),
+				new OperateCommand(), new SupportCommand(), new Lsp(), new Explain()));
 		verbs.addAll(List.of(new Completion(verbs), new ManPage(verbs), new Version(), new Help(verbs)));
 	}
 

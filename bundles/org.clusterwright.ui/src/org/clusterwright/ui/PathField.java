@@ -52,7 +52,7 @@ public final class PathField {
 		return new PathField(area, label, id, value, now -> new FileDialog(area.getShell(), SWT.OPEN).open());
 	}
 
-	static PathField newFile(Composite area, String label, String id, String value) {
+	public static PathField newFile(Composite area, String label, String id, String value) {
 		return new PathField(area, label, id, value, now -> {
 			FileDialog dialog = new FileDialog(area.getShell(), SWT.SAVE);
 			IPath path = IPath.fromOSString(now);

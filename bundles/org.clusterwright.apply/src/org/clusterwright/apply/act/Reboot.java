@@ -36,6 +36,8 @@ import org.clusterwright.model.text.WordList;
 public final class Reboot implements Action {
 	/** The purpose of a reboot that puts a member's pending files into effect. */
 	public static final String FOR_FILES = "files";
+	/** The purpose of a new node's first boot with the design's files. */
+	public static final String FOR_SET_UP = "set-up";
 
 	private static final String RECORD = Scripts.STATE + "/reboot";
 	private static final String COMMAND = "systemctl --no-block reboot";

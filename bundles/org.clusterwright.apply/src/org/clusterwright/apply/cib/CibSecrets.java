@@ -68,22 +68,8 @@ public final class CibSecrets {
 	 * that it has for the same secret elsewhere, or else the fallback's. A placeholder without any stays.
 	 */
 	public CibElement fill(SecretSource given, Optional<CibElement> live, SecretSource fallback) {
-		Map<String, String> liveValues = valuesByPlace(live);
-		Map<String, String> baseValues = valuesByPlace(base);
-		Map<String, Map<String, String>> found = new HashMap<>();
+		Map<String, Map<String, String>> found = valuesAt(live);
 		Map<String, String> elsewhere = new HashMap<>();
-		Map<String, String> patterns = valuesByPlace(Optional.of(template));
-		// Where the last design names another secret, the cluster has the value of that one. Stand-ins go by place.
-		baseValues.forEach((place, pattern) -> {
-			if (pattern.contains(Secrets.MARK) && !StandIns.areIn(pattern + patterns.get(place))) {
-				patterns.put(place, pattern);
-			}
-		});
-		patterns.forEach((place, pattern) -> {
-			if (pattern.contains(Secrets.MARK) && liveValues.containsKey(place)) {
-				found.put(place, passwordsIn(pattern, liveValues.get(place)));
-			}
-		});
 		new TreeMap<>(found).values().forEach(values -> values.forEach(elsewhere::putIfAbsent));
 		CibElement filled = template.copy();
 		for (CibElement element : filled.all()) {
@@ -98,6 +84,26 @@ public final class CibSecrets {
 			});
 		}
 		return filled;
+	}
+
+	/** For each place with secrets, the values that a CIB has there, by the secrets' names. */
+	public Map<String, Map<String, String>> valuesAt(Optional<CibElement> live) {
+		Map<String, String> liveValues = valuesByPlace(live);
+		Map<String, String> baseValues = valuesByPlace(base);
+		Map<String, Map<String, String>> found = new HashMap<>();
+		Map<String, String> patterns = valuesByPlace(Optional.of(template));
+		// Where the last design names another secret, the cluster has the value of that one. Stand-ins go by place.
+		baseValues.forEach((place, pattern) -> {
+			if (pattern.contains(Secrets.MARK) && !StandIns.areIn(pattern + patterns.get(place))) {
+				patterns.put(place, pattern);
+			}
+		});
+		patterns.forEach((place, pattern) -> {
+			if (pattern.contains(Secrets.MARK) && liveValues.containsKey(place)) {
+				found.put(place, passwordsIn(pattern, liveValues.get(place)));
+			}
+		});
+		return found;
 	}
 
 	/** The options around a single password may have changed. */

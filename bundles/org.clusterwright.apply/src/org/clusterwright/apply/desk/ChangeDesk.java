@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.ClusterChanges.Consent;
+import org.clusterwright.apply.backup.BackupFile;
+import org.clusterwright.apply.backup.ClusterBackup;
 import org.clusterwright.apply.drift.Adoption;
 import org.clusterwright.apply.drift.Drift;
 import org.clusterwright.apply.drill.DrillOutcome;
@@ -30,6 +32,7 @@ import org.clusterwright.apply.operate.Request;
 import org.clusterwright.apply.run.ApplyOutcome;
 import org.clusterwright.apply.run.ApplyProgress;
 import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.state.Skip;
@@ -52,18 +55,49 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 
 	/** @param rollback the number of the journal entry that the text is from, or 0 */
 	public PlanReport plan(String text, Map<String, String> secrets, int rollback) throws IOException {
-		return plan(text, secrets, rollback, List.of(), List.of(), Set.of());
+		try (ClusterChanges changes = open()) {
+			changes.planUpgrades();
+			return plan(changes, design(text), secrets, rollback);
+		}
 	}
 
-	/** @param leftFiles the paths whose files the services may go on without */
-	public PlanReport plan(String text, Map<String, String> secrets, int rollback, List<String> without,
+	/**
+	 * Plans toward the same design, or from the same backup.
+	 *
+	 * @param leftFiles the paths whose files the services may go on without
+	 */
+	public PlanReport planAgain(PlanReport report, Map<String, String> secrets, List<String> without,
 			List<String> leftFiles, Set<Skip> skipped) throws IOException {
 		try (ClusterChanges changes = open()) {
 			changes.skip(skipped);
 			changes.planUpgrades();
 			changes.leaveOut(without);
 			changes.leaveFiles(leftFiles);
-			return plan(changes, design(text), secrets, rollback);
+			report.backup().ifPresent(changes::restore);
+			return plan(changes, report.backup().isPresent() ? readable(report.text()) : design(report.text()), secrets,
+					report.rollback());
+		}
+	}
+
+	/** Returns what a restore would not bring back. The text only says where the nodes are. */
+	public List<String> backUp(String text, Path file, String passphrase) throws IOException {
+		try (ClusterChanges changes = open()) {
+			ClusterBackup.Result result = changes.backup(readable(text), SecretSource.NONE);
+			BackupFile.write(result.backup(), file, passphrase);
+			return result.gaps();
+		}
+	}
+
+	/** @param text of the design whose connections are used */
+	public PlanReport planRestore(String text, Path file, String passphrase) throws IOException {
+		Backup backup = BackupFile.read(file, passphrase);
+		String name = readable(text).name();
+		if (!backup.cluster().equals(name)) {
+			throw new Refusal(RefusalCode.WRONG_MACHINE, "this is " + backup + ", and the design is for " + name);
+		}
+		try (ClusterChanges changes = open()) {
+			changes.restore(backup);
+			return plan(changes, ClusterChanges.designIn(backup, language.get()), Map.of(), 0);
 		}
 	}
 

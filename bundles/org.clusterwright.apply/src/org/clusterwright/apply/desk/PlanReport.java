@@ -12,6 +12,7 @@ import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.AdvisedOption;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.run.Proposal;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
@@ -59,6 +60,16 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 		return proposal.rollback();
 	}
 
+	/** The backup that it restores. */
+	public Optional<Backup> backup() {
+		return proposal.inputs().restoring();
+	}
+
+	/** Whether it leads to the user's design, and not to one from the history or from a backup. */
+	public boolean isOfUsersDesign() {
+		return rollback() == 0 && backup().isEmpty();
+	}
+
 	public Set<Skip> skipped() {
 		return Stream.of(Skip.values()).filter(proposal.state()::skips).collect(Collectors.toSet());
 	}
@@ -89,9 +100,8 @@ public record PlanReport(Place place, Proposal proposal, String text, Optional<S
 				.flatMap(Function.identity()).distinct().toList();
 	}
 
-	/** A rollback leads to a design from the history, so the user's edits do not outdate it. */
 	public boolean isCurrent(String designText) {
-		return rollback() > 0 || text.equals(designText);
+		return !isOfUsersDesign() || text.equals(designText);
 	}
 
 	/** Without steps, an apply only writes the design into the history. */

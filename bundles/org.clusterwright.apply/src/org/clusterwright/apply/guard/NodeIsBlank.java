@@ -48,12 +48,16 @@ public record NodeIsBlank(String node, boolean isBuild) implements Precondition 
 		if (runsCluster && !isSample && !isBegun) {
 			return Optional.of("it runs corosync or Pacemaker");
 		}
-		// A build has loaded no more than fencing and the lock manager while its nodes count as new.
 		List<String> resources = own.cib().value().or(own.storedCib()::value).stream()
-				.flatMap(cib -> cib.configuration().all("primitive"))
-				.filter(resource -> !resource.isFenceDevice() && !resource.get("type").matches("controld|lvmlockd"))
-				.map(CibElement::id).filter(id -> isBuild || isSample || runsHere(own, id)).toList();
+				.flatMap(cib -> services(cib).stream()).filter(id -> isBuild || isSample || runsHere(own, id)).toList();
 		return resources.isEmpty() ? Optional.empty() : Optional.of("its Pacemaker has " + WordList.of(resources));
+	}
+
+	/** The primitives but for fencing and the lock manager, which a build loads before it has any storage. */
+	public static List<String> services(CibElement cib) {
+		return cib.configuration().all("primitive")
+				.filter(resource -> !resource.isFenceDevice() && !resource.get("type").matches("controld|lvmlockd"))
+				.map(CibElement::id).toList();
 	}
 
 	private static boolean runsHere(SurveyedNode own, String resource) {

@@ -100,6 +100,7 @@ public final class ChangePlanner {
 			new KnowledgeCheck(draft).run();
 			new ScopeCheck(draft).check();
 			new AbsentParts(draft).check();
+			new RestoreSteps(draft).check();
 			inputs.state().behind().forEach(draft::bringBack);
 		}
 		return draft;
@@ -196,6 +197,7 @@ public final class ChangePlanner {
 		collected.addUpload();
 		membership.addLeave(forecast);
 		new NodeNaming(draft).addSteps();
+		new RestoreSteps(draft).addAccounts();
 		files.addRepositories();
 		setup.addPackages();
 		collected.addSupplies();
@@ -244,6 +246,7 @@ public final class ChangePlanner {
 		files.addReloads(cib);
 		upgrade.addSteps(forecast, fencing);
 		fencing.addFirstCheck();
+		new RestoreSteps(draft).addEnd();
 	}
 
 	private void addStorageAndResources(FenceSteps fencing) throws IOException {

@@ -85,23 +85,41 @@ final class NodeSetupSteps {
 	void addNewNodes() {
 		List<FileChange> files = draft.take(file -> added.contains(file.node()) && !file.isOnSharedStorage());
 		List<String> nodes = FileChange.nodes(files);
-		setUp = nodes;
+		setUp = nodes.stream().filter(node -> !hasBootedWith(node, files)).toList();
 		if (!nodes.isEmpty()) {
 			StepBuilder step = draft.step(StepKind.ADD_NODE, "Set up " + WordList.of(nodes));
-			StopNode.addOnBlankNodes(draft, step, nodes);
-			work.addTo(step, BuildStep.Phase.BEFORE_FILES, nodes);
-			// The newest CIB wins when a node joins, even one from another cluster.
-			step.run(Risk.NONE, nodes, "for file in /var/lib/pacemaker/cib/cib*; "
-					+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
-			step.install(files, "--older");
-			if (draft.isSimulated()) {
-				step.run(Risk.NONE, nodes, "systemctl daemon-reload");
-				new ReloadFirewall(draft).addLoad(step, nodes.stream()
-						.filter(node -> draft.design().file(node, ReloadFirewall.NFTABLES).isPresent()).toList());
-			} else {
-				addFirstBoot(step, nodes);
+			if (!setUp.isEmpty()) {
+				addFiles(step, setUp, files.stream().filter(file -> setUp.contains(file.node())).toList());
+			}
+			if (!draft.isSimulated()) {
+				step.run(Risk.NONE, nodes, "sh verify.sh --complete");
 			}
 			step.activated(files);
+			Reboot.forget(step, draft.isSimulated() ? List.of() : nodes);
+		}
+		new RestoreSteps(draft).addFiles(setUp);
+	}
+
+	/** Whether an earlier run has set the node up, and has ended with its reboot. */
+	private boolean hasBootedWith(String node, List<FileChange> files) {
+		return Reboot.hasHappened(draft.node(node), Reboot.FOR_SET_UP)
+				&& files.stream().filter(file -> file.node().equals(node)).allMatch(FileChange::isWritten);
+	}
+
+	private void addFiles(StepBuilder step, List<String> nodes, List<FileChange> files) {
+		StopNode.addOnBlankNodes(draft, step, nodes);
+		Reboot.forget(step, draft.isSimulated() ? List.of() : nodes);
+		work.addTo(step, BuildStep.Phase.BEFORE_FILES, nodes);
+		// The newest CIB wins when a node joins, even one from another cluster.
+		step.run(Risk.NONE, nodes, "for file in /var/lib/pacemaker/cib/cib*; "
+				+ "do [ ! -f \"$file\" ] || mv --backup=numbered \"$file\" /var/lib/pacemaker/; done");
+		step.install(files, "--older");
+		if (draft.isSimulated()) {
+			step.run(Risk.NONE, nodes, "systemctl daemon-reload");
+			new ReloadFirewall(draft).addLoad(step, nodes.stream()
+					.filter(node -> draft.design().file(node, ReloadFirewall.NFTABLES).isPresent()).toList());
+		} else {
+			addFirstBoot(step, nodes);
 		}
 	}
 
@@ -125,8 +143,7 @@ final class NodeSetupSteps {
 							+ "configures.");
 		}
 		step.run(Risk.SERVICES, nodes, "sh steps/" + Procedure.BOOT_SERVICES);
-		Reboot.addForFiles(draft, step, nodes, Optional.empty());
-		step.run(Risk.NONE, nodes, "sh verify.sh --complete");
+		Reboot.addForFiles(draft, step, nodes, Optional.of(Reboot.FOR_SET_UP));
 	}
 
 	private List<String> unames(List<String> nodes) {
@@ -142,7 +159,7 @@ final class NodeSetupSteps {
 				draft.refuse(RefusalCode.NOT_READY, WordList.of(holders) + " do not have the same " + path
 						+ ". Copy the right one to all of them.");
 			}
-			if (holders.size() < all.size()) {
+			if (holders.size() < all.size() && !new RestoreSteps(draft).brings(path)) {
 				String source = holders.isEmpty() ? all.getFirst() : holders.getFirst();
 				StepBuilder step = draft.step(StepKind.SYSTEM, (holders.isEmpty() ? "Create " : "Copy ") + path)
 						.outlastsRollback(path);

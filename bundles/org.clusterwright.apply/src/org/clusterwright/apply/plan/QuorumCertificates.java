@@ -34,20 +34,28 @@ import org.clusterwright.status.live.DesignNode;
  * which itself needs root's logins between all the hosts. The private key stays on the nodes.
  */
 record QuorumCertificates(DesignNode arbiter, String cluster, String node) implements Action {
-	private static final String DATABASE = "/etc/corosync/qdevice/net/nssdb";
+	static final String DATABASE = "/etc/corosync/qdevice/net/nssdb";
 	private static final String ARBITER_DATABASE = "/etc/corosync/qnetd/nssdb";
 	private static final String AUTHORITY = ARBITER_DATABASE + "/qnetd-cacert.crt";
 	private static final String TOOL = "corosync-qdevice-net-certutil";
 	/** The database on this node is incomplete, and apply's own. */
 	private static final String MARK = "certificates";
 
+	static boolean areNeeded(Draft draft) {
+		CmapSettings wanted = settings(draft);
+		return wanted.hasQuorumDevice() && !wanted.get("quorum.device.net.tls").equals("off");
+	}
+
+	private static CmapSettings settings(Draft draft) {
+		return CmapSettings.parse(draft.design().text(draft.nodes().getFirst(), CmapSettings.PATH));
+	}
+
 	/** @param setUp the nodes that this plan sets up, which deletes any certificates with the sample cluster */
 	static void add(Draft draft, List<String> setUp) {
 		List<String> all = draft.nodes();
-		CmapSettings wanted = CmapSettings.parse(draft.design().text(all.getFirst(), CmapSettings.PATH));
 		List<String> lacking = all.stream().filter(name -> draft.node(name).hasMark(MARK)
 				|| draft.node(name).fact("qdevice-certificates").isEmpty() || setUp.contains(name)).toList();
-		if (!wanted.hasQuorumDevice() || wanted.get("quorum.device.net.tls").equals("off") || lacking.isEmpty()) {
+		if (!areNeeded(draft) || lacking.isEmpty() || new RestoreSteps(draft).brings(DATABASE)) {
 			return;
 		}
 		Optional<String> holder = all.stream().filter(name -> !lacking.contains(name)).findFirst();
@@ -55,7 +63,7 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 		StepBuilder step = draft.step(StepKind.SYSTEM, (holder.isEmpty() ? "Create" : "Copy")
 				+ " the quorum device's certificates").outlastsRollback("the certificates");
 		if (holder.isEmpty()) {
-			String address = wanted.get("quorum.device.net.host");
+			String address = settings(draft).get("quorum.device.net.host");
 			String name = QuorumDevice.of(draft.cluster()).flatMap(device -> Settings.text(device.design(), "host"))
 					.map(Effective::value).filter(host -> !all.contains(host)).orElse(address);
 			step.add(new QuorumCertificates(new DesignNode(name, Optional.of(address), Map.of()),

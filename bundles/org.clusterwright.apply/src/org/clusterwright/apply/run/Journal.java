@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.NodeShell;
@@ -43,8 +44,8 @@ public final class Journal {
 	private Journal() {
 	}
 
-	private static String directory(int number) {
-		return DIRECTORY + "/" + "%06d".formatted(number);
+	private static String designFile(int number) {
+		return DIRECTORY + "/%06d/design.cluster".formatted(number);
 	}
 
 	/** Shell commands that write a file in one step. */
@@ -57,9 +58,13 @@ public final class Journal {
 		return "for file in " + directory + "/*/entry.json; do last=$file; done\nask latest show_file \"$last\"\n";
 	}
 
-	static String writeEntry(JournalEntry entry) {
+	private static String entryFile(JournalEntry entry) {
 		String directory = entry.job().isEmpty() ? DIRECTORY : entry.isAction() ? ACTIONS : JOBS;
-		return write(entry.json(), directory + "/%06d/entry.json".formatted(entry.number()))
+		return directory + "/%06d/entry.json".formatted(entry.number());
+	}
+
+	static String writeEntry(JournalEntry entry) {
+		return write(entry.json(), entryFile(entry))
 				+ (entry.isAction() && entry.number() > KEPT_ACTIONS
 						? "rm -rf " + ACTIONS + "/%06d\n".formatted(entry.number() - KEPT_ACTIONS) : "");
 	}
@@ -80,7 +85,7 @@ public final class Journal {
 	}
 
 	static String writeDesign(JournalEntry entry, String design) {
-		return write(design, directory(entry.number()) + "/design.cluster");
+		return write(design, designFile(entry.number()));
 	}
 
 	static String writeApplied(String design) {
@@ -112,12 +117,44 @@ public final class Journal {
 		return List.copyOf(entries.values());
 	}
 
+	/** The whole history, by the files' paths in apply's directory. */
+	public static SortedMap<String, String> files(Shells shells, List<String> nodes) throws IOException {
+		SortedMap<String, String> files = new TreeMap<>();
+		int prefix = Scripts.STATE.length() + 1;
+		for (Recorded recorded : latest(shells, nodes, Integer.MAX_VALUE, "")) {
+			files.put(entryFile(recorded.entry()).substring(prefix), recorded.entry().json());
+			files.put(designFile(recorded.entry().number()).substring(prefix), recorded.design());
+		}
+		jobs(shells, nodes).forEach(job -> files.put(entryFile(job).substring(prefix), job.json()));
+		return files;
+	}
+
+	/** The number of the last apply among such files, or 0. */
+	static int lastNumber(SortedMap<String, String> files) {
+		return files.keySet().stream().filter(path -> (Scripts.STATE + "/" + path).startsWith(DIRECTORY))
+				.mapToInt(path -> Integer.parseInt(path.split("/")[1])).max().orElse(0);
+	}
+
+	/** Shell commands that give a node this history. What a failed build has recorded there is set aside. */
+	static String replace(SortedMap<String, String> files) {
+		StringBuilder script = new StringBuilder("for directory in " + DIRECTORY + " " + JOBS + " " + ACTIONS
+				+ "; do [ ! -e $directory ] || mv -T --backup=numbered $directory $directory.old; done\n");
+		files.forEach((path, text) -> script.append(write(text, Scripts.STATE + "/" + path)));
+		return script.toString();
+	}
+
 	/** The latest entries with their designs, oldest first. */
 	public static List<Recorded> recent(Shells shells, List<String> nodes) throws IOException {
+		return latest(shells, nodes, RECENT, ", so it is not known whose work this would undo");
+	}
+
+	/** @param consequence of a failure, for its message */
+	private static List<Recorded> latest(Shells shells, List<String> nodes, int count, String consequence)
+			throws IOException {
 		Sections sections = new Sections();
 		Map<Integer, Recorded> entries = new TreeMap<>();
-		String script = sections.function() + "set -- " + DIRECTORY + "/*\n[ $# -le " + RECENT + " ] || shift $(($# - "
-				+ RECENT + "))\n" + """
+		String script = sections.function() + "set -- " + DIRECTORY + "/*\n[ $# -le " + count + " ] || shift $(($# - "
+				+ count + "))\n" + """
 				for entry; do
 					[ -f "$entry/entry.json" ] && [ -f "$entry/design.cluster" ] || continue
 					section "entry $entry"; cat "$entry/entry.json" || exit
@@ -126,8 +163,7 @@ public final class Journal {
 		for (NodeShell.Result result : Shells.inParallel(nodes, node -> shells.query(node, script)).values()) {
 			if (!result.isOk()) {
 				throw new Refusal(RefusalCode.UNSEEN,
-						"the journal cannot be read, so it is not known whose work this would undo: "
-						+ result.lastWords());
+						"the journal cannot be read" + consequence + ": " + result.lastWords());
 			}
 			Map<String, String> answers = sections.read(result.output());
 			for (String heading : answers.keySet().stream().filter(key -> key.startsWith("entry /")).toList()) {
@@ -142,7 +178,7 @@ public final class Journal {
 
 	public static Optional<String> design(Shells shells, List<String> nodes, int number) throws IOException {
 		for (String node : nodes) {
-			NodeShell.Result result = shells.query(node, "cat " + directory(number) + "/design.cluster");
+			NodeShell.Result result = shells.query(node, "cat " + designFile(number));
 			if (result.isOk()) {
 				return Optional.of(result.output());
 			}

@@ -15,12 +15,14 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.LongWait;
+import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.ServiceFailure;
 import org.clusterwright.apply.step.Site;
 import org.clusterwright.core.bundle.Bundle;
@@ -83,7 +85,12 @@ public final class PlanRun {
 		int last = state.lastEntry().map(JournalEntry::number).orElse(0);
 		Optional<Design> previous = proposal.inputs().previous();
 		StringBuilder script = new StringBuilder();
-		if (previous.isPresent()) {
+		Optional<Backup> backup = proposal.inputs().restoring();
+		if (backup.isPresent()) {
+			last = Math.max(last, Journal.lastNumber(backup.get().history()));
+			script.append("if [ ! -e " + Marks.path(Marks.RESTORING) + " ]; then\n"
+					+ Journal.replace(backup.get().history()) + Marks.command(Marks.RESTORING) + "\nfi\n");
+		} else if (previous.isPresent()) {
 			String text = previous.get().textWithoutPasswords();
 			// A cluster that is found as designed needs no entry before this one.
 			if (last == 0 && (state.knowsDesign() || previous.get() != proposal.design())) {
@@ -95,7 +102,8 @@ public final class PlanRun {
 			}
 			script.append(Journal.writeApplied(text));
 		}
-		JournalEntry entry = steps.entry(last + 1, ChangeSummary.of(proposal.plan()), "", proposal.state().without());
+		String summary = backup.map(saved -> "Restore " + saved).orElseGet(() -> ChangeSummary.of(proposal.plan()));
+		JournalEntry entry = steps.entry(last + 1, summary, "", proposal.state().without());
 		script.append(Journal.writeDesign(entry, proposal.design().textWithoutPasswords()))
 				.append(Journal.writeEntry(entry));
 		Map<String, String> uploads = proposal.plan().steps().isEmpty() ? Map.of() : uploads();

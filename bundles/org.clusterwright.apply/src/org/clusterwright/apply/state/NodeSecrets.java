@@ -104,8 +104,11 @@ public record NodeSecrets(NodeMask mask) {
 
 	/** A program may quote the file's line, or the value that it has read from it. */
 	private void addWritten(String value) {
-		mask.add(value);
-		mask.add(value.replaceAll("\\\\(.)", "$1"));
-		mask.add(XmlParser.value(value));
+		readings(value).forEach(mask::add);
+	}
+
+	/** What a value in a file may stand for, in one syntax or another. */
+	public static List<String> readings(String written) {
+		return List.of(written, written.replaceAll("\\\\(.)", "$1"), XmlParser.value(written));
 	}
 }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.clusterwright.apply.cib.Hold;
 import org.clusterwright.apply.nodes.Fact;
 import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.Skip;
@@ -42,14 +43,15 @@ public final class Draft {
 	 * @param isEstimate whether an offline plan stands for an apply, and not for a change without SSH
 	 * @param collected      the folder from which the nodes get packages, images and files
 	 * @param renewing   the change for which that folder also replaces the user's own files
+	 * @param restoring  the backup that the design is from
 	 */
 	public record Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 			boolean isOffline, boolean isRollback, boolean isReadBack, List<String> leftFiles, boolean isEstimate,
-			Optional<CollectedItems> collected, Optional<Renewal> renewing) {
+			Optional<CollectedItems> collected, Optional<Renewal> renewing, Optional<Backup> restoring) {
 		public Inputs(Design design, Optional<Design> previous, ClusterState state, SecretSource secrets,
 				boolean isOffline, boolean isRollback) {
 			this(design, previous, state, secrets, isOffline, isRollback, false, List.of(), false, Optional.empty(),
-					Optional.empty());
+					Optional.empty(), Optional.empty());
 		}
 
 		/** For work that goes by the cluster as it runs, and applies nothing of the design. */
@@ -59,22 +61,29 @@ public final class Draft {
 
 		public Inputs asReadBack() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, true, leftFiles, isEstimate,
-					collected, renewing);
+					collected, renewing, restoring);
 		}
 
 		public Inputs leavingFiles(List<String> paths) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, paths, isEstimate,
-					collected, renewing);
+					collected, renewing, restoring);
 		}
 
 		public Inputs asEstimate() {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles, true,
-					collected, renewing);
+					collected, renewing, restoring);
 		}
 
 		public Inputs with(Optional<CollectedItems> folder, Optional<Renewal> renewed) {
 			return new Inputs(design, previous, state, secrets, isOffline, isRollback, isReadBack, leftFiles,
-					isEstimate, folder, renewed);
+					isEstimate, folder, renewed, restoring);
+		}
+
+		/** The backup also gives the secrets that have no new value. */
+		public Inputs from(Backup backup) {
+			SecretSource all = secrets.or(name -> Optional.ofNullable(backup.secrets().get(name)));
+			return new Inputs(design, previous, state, all, isOffline, isRollback, isReadBack, leftFiles, isEstimate,
+					collected, renewing, Optional.of(backup));
 		}
 	}
 
@@ -136,6 +145,11 @@ public final class Draft {
 
 	public Optional<Renewal> renewal() {
 		return inputs.renewing();
+	}
+
+	/** Empty once all steps have run, since the result has to be a cluster like any other. */
+	public Optional<Backup> restoring() {
+		return inputs.restoring().filter(_ -> !inputs.isReadBack());
 	}
 
 	public ClusterState state() {

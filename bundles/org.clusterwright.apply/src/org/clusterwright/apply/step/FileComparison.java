@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.apply.cib.CibSecrets;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.NodeSecrets;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
@@ -287,16 +288,30 @@ public final class FileComparison {
 	}
 
 	private boolean hasOtherSecret(String text, NativeFile file) {
+		return writtenSecrets(text, file).stream().flatMap(line -> line.entrySet().stream()).anyMatch(
+				found -> given.value(found.getKey()).filter(v -> !isWritten(v, found.getValue(), file)).isPresent());
+	}
+
+	/** For each line with secrets, what a node's text has in their places. */
+	private static List<Map<String, String>> writtenSecrets(String text, NativeFile file) {
 		if (file.secrets().isEmpty()) {
-			return false;
+			return List.of();
 		}
 		List<String> lines = List.of(text.split("\n", -1));
 		List<String> patterns = List.of(withPlaceholders(text, file.content().text()).split("\n", -1));
-		return IntStream.range(0, lines.size())
-				.filter(i -> patterns.get(i).contains(Secrets.MARK)).anyMatch(i -> CibSecrets.valuesIn(patterns.get(i),
-				lines.get(i)).entrySet().stream().anyMatch(
-						found -> given.value(found.getKey()).filter(v -> !isWritten(v, found.getValue(), file))
-						.isPresent()));
+		return IntStream.range(0, lines.size()).filter(i -> patterns.get(i).contains(Secrets.MARK))
+				.mapToObj(i -> CibSecrets.valuesIn(patterns.get(i), lines.get(i))).toList();
+	}
+
+	/** The same without the file's quoting. A value counts only if it would be written in just that way. */
+	public static List<Map<String, String>> secretsIn(String text, NativeFile file) {
+		List<Map<String, String>> found = new ArrayList<>();
+		for (Map<String, String> line : writtenSecrets(text, file)) {
+			line.forEach((name, written) -> NodeSecrets.readings(written).stream()
+					.filter(value -> isWritten(value, written, file)).findFirst()
+					.ifPresent(value -> found.add(Map.of(name, value))));
+		}
+		return found;
 	}
 
 	private static boolean isWritten(String value, String written, NativeFile file) {

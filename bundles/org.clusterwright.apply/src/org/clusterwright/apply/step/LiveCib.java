@@ -82,6 +82,7 @@ public final class LiveCib {
 		if (!isAsFound && draft.design().manages(ManagedPart.RESOURCES)) {
 			design = withLiveIds(secrets.fill(draft.givenSecrets(), found, fallback));
 			draft.needs(Secrets.namesIn(design.xml()));
+			draft.restoring().ifPresent(backup -> new RestoredRoles(draft, backup).setIn(design, live));
 		} else {
 			design = live.copy();
 		}

@@ -27,6 +27,9 @@ public final class Marks {
 	/** Apply has begun to upgrade the node's system, which may be between two releases. */
 	public static final String UPGRADE = "upgrade";
 
+	/** A restore has begun on the node, so its disks hold data that no build may take for blank. */
+	public static final String RESTORING = "restoring";
+
 	private static final String RUNNING = "running-";
 	private static final String DIRECTORY = Scripts.STATE + "/marks";
 

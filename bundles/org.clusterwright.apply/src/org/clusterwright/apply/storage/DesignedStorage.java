@@ -26,7 +26,7 @@ import org.clusterwright.model.effective.StorageLayout;
  * What probe.sh would say on a node that runs an old design, for a change procedure that cannot ask the nodes. Its
  * disks are taken to be those of the new design, because the reader adds or enlarges them first.
  */
-final class DesignedStorage {
+public final class DesignedStorage {
 	private final EffectiveCluster old;
 	private final EffectiveNode node;
 	private final StorageLayout layout;
@@ -39,7 +39,7 @@ final class DesignedStorage {
 	}
 
 	/** @param wanted the node's disks in the new design */
-	static String answer(RunbookCluster old, String nodeName, StorageLayout wanted) {
+	public static String answer(RunbookCluster old, String nodeName, StorageLayout wanted) {
 		Optional<DesignedStorage> known = old.nodes().stream().filter(node -> node.name().value().equals(nodeName))
 				.findFirst().map(node -> new DesignedStorage(old.cluster(), node));
 		List<String> lines = new ArrayList<>();

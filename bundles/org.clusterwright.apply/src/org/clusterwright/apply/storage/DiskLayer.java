@@ -51,6 +51,11 @@ record DiskLayer(StorageSite site) {
 		List<String> growing = all.stream().flatMap(work -> work.growing().stream()).map(p -> describe(disk, p))
 				.distinct().toList();
 		add("Grow " + WordList.of(growing) + " on " + name, Kind.GROW, all, PartitionWork::grow);
+		if (site.keepsData()) {
+			add("Find the partitions of " + name, Kind.PLAIN, all,
+					(work, _) -> work.needsScript() ? List.of(work.call(step)) : List.of());
+			return;
+		}
 		String title = "Partition " + name;
 		Kind kind = site.blank().kindOf(title, all.stream().flatMap(work -> work.scripted().stream()).toList());
 		add(title, kind, all, (work, writes) -> {
@@ -96,11 +101,8 @@ record DiskLayer(StorageSite site) {
 				}
 			}
 		}
-		missing.forEach((name, nodes) -> {
-			String title = "Create the RAID array " + name;
-			site.changes().add(title, site.blank().kindOf(title, devices.get(name)), origins.get(name), nodes,
-					_ -> List.of(ShellLines.confirmed(Procedure.createArray(name))));
-		});
+		missing.forEach((name, nodes) -> site.addCreation("the RAID array " + name, devices.get(name),
+				origins.get(name), nodes, _ -> List.of(site.call(Procedure.createArray(name)))));
 	}
 
 	private boolean isMissing(EffectiveNode node, PlannedArray array) {

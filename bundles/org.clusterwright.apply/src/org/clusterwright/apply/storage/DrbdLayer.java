@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.apply.act.AttachCopy;
 import org.clusterwright.apply.act.DiscardCopy;
+import org.clusterwright.apply.guard.CopyCondition;
 import org.clusterwright.apply.guard.CopyDisk;
 import org.clusterwright.apply.state.NodeDrbd;
 import org.clusterwright.apply.state.NodeStorage;
@@ -70,12 +72,11 @@ final class DrbdLayer {
 		List<ReplicatedResource> blank = all.stream().filter(resource -> !site.isMoving(resource))
 				.filter(resource -> !site.managed().hasDrbd(resource.name().value()))
 				.filter(resource -> nodes(resource).stream().anyMatch(node -> lacksMetadata(resource, node))).toList();
-		if (!blank.isEmpty()) {
+		if (!blank.isEmpty() && !site.keepsData()) {
 			createMetadata(title("Create the metadata of", blank), blank, site.cluster().nodes());
 		}
 		if (!started.isEmpty()) {
-			site.changes().addAct(title("Start", started), Kind.PLAIN, started.getFirst().name().origin(),
-					step -> AttachCopy.forFirstTime(step, started, site.cluster().nodes()));
+			start();
 		}
 		for (DrbdMove move : site.moves()) {
 			new DrbdMoveCheck(site, draft, move).checkCircumstances();
@@ -84,6 +85,32 @@ final class DrbdLayer {
 					DrbdMove.nodes(move.coming()));
 			new DrbdMoveWork(site, move).planSync();
 		}
+	}
+
+	private void start() {
+		StorageChanges.Work work = site.changes().addAct(title("Start", started), Kind.PLAIN,
+				started.getFirst().name().origin(),
+				step -> AttachCopy.forFirstTime(step, started, site.cluster().nodes()));
+		if (site.keepsData()) {
+			List<CopyDisk> disks = started.stream().flatMap(resource -> CopyDisk.of(resource).stream()).toList();
+			// A volume or an array shows only when its node has the programs for it.
+			disks.stream().filter(disk -> CopyDisk.of(disk.resource()).stream()
+					.allMatch(copy -> copy.device(site.named(copy.node())).isPresent()))
+					.forEach(disk -> whyLost(disk, site::named).ifPresent(site.changes()::refuseAsLost));
+			work.requires(new CopyCondition("the disks hold DRBD's copies", disks, (disk, nodes) -> whyLost(disk, nodes)
+					.map(why -> "A restore formats nothing, and " + why + ". Attach the disks that hold the data.")));
+		}
+	}
+
+	/** DRBD's first start would declare copies equal of which none is whole. */
+	private static Optional<String> whyLost(CopyDisk disk, Function<String, NodeStorage> nodes) {
+		if (!disk.isAttached(nodes.apply(disk.node()))
+				&& nodes.apply(disk.node()).drbd().metadata(disk.name()).isEmpty()) {
+			return Optional.of(disk + " has no metadata of DRBD");
+		}
+		boolean hasWholeCopy = disk.isFilled(nodes.apply(disk.node()))
+				|| disk.others().stream().anyMatch(other -> other.isFilled(nodes.apply(other.node())));
+		return hasWholeCopy ? Optional.empty() : Optional.of("no node has a whole copy of " + disk.name());
 	}
 
 	private void createMetadata(String title, List<ReplicatedResource> resources, List<EffectiveNode> nodes) {

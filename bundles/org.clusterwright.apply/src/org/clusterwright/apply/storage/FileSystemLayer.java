@@ -46,7 +46,10 @@ final class FileSystemLayer {
 	void plan() {
 		Mount.all(site.cluster()).forEach(this::refuseSecondMount);
 		Mount.all(site.cluster()).forEach(this::grow);
-		site.cluster().volumes().groups().forEach(this::create);
+		// In a restore, a group may belong to any node. A volume without its file system then fails to mount.
+		if (!site.keepsData()) {
+			site.cluster().volumes().groups().forEach(this::create);
+		}
 		site.cluster().volumes().all().stream().filter(volume -> !site.cluster().volumes().isInstalled(volume))
 				.forEach(volume -> volume.mount().ifPresent(mount -> mount(volume, mount)));
 		ServiceFileSystem.all(site.cluster()).stream().filter(fs -> site.isHandedOver(fs.device().value()))
@@ -91,7 +94,6 @@ final class FileSystemLayer {
 		EffectiveNode node = fs.nodes().getFirst();
 		String device = fs.device().value();
 		site.requireBlank(node, device, fs.type().value(), "a file system of the type " + fs.type().value());
-		String title = "Create the " + fs.type().value() + " file system on " + device;
 		Optional<ReplicatedResource> managed = fs.replica()
 				.filter(resource -> site.managed().hasDrbd(resource.name().value()));
 		// On Pacemaker's DRBD, the node that fills a file system also makes it.
@@ -104,9 +106,9 @@ final class FileSystemLayer {
 		managed.map(resource -> resource.name().value()).filter(name -> !site.on(node).drbd().isPrimary(name))
 				.ifPresent(name -> site.refuse("A file system can only be added on the DRBD resource " + name
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
-		site.changes().add(title, site.blank().kindOf(title, List.of(new BlankSpace.Target(node, device))),
-				fs.resource().name().origin(), List.of(node),
-				_ -> List.of(ShellLines.confirmed(Procedure.SERVICE_FILE_SYSTEMS, device)))
+		site.addCreation("the " + fs.type().value() + " file system on " + device,
+				List.of(new BlankSpace.Target(node, device)), fs.resource().name().origin(), List.of(node),
+				_ -> List.of(site.call(Procedure.SERVICE_FILE_SYSTEMS, device)))
 				.requires(site.deviceIsUnused(device));
 	}
 

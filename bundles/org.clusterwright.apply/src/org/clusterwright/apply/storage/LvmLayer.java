@@ -77,12 +77,17 @@ final class LvmLayer {
 			checkSettings(group);
 			requireFirstNode(group, "A volume");
 		}
-		String title = "Create the volumes of the group " + name;
-		Kind kind = site.blank().kindOf(title, BlankSpace.targets(lacking, _ -> List.of(space(group))));
-		add(title, kind, group, lacking, node -> script(group, step(group, node)));
+		if (site.keepsData()) {
+			add("Find the volumes of the group " + name, Kind.PLAIN, group, isManaged ? List.of() : group.nodes(),
+					node -> find(group, node));
+		} else {
+			String title = "Create the volumes of the group " + name;
+			Kind kind = site.blank().kindOf(title, BlankSpace.targets(lacking, _ -> List.of(space(group))));
+			add(title, kind, group, lacking, node -> script(group, step(group, node)));
+		}
 		if (!isManaged && !group.local() && (!lacking.isEmpty() || site.wanted().hasGroup(name))) {
-			start(group, lacking.isEmpty());
-		} else if (!lacking.isEmpty() && group.clustered().value()) {
+			start(group, lacking.isEmpty() || site.keepsData());
+		} else if (!lacking.isEmpty() && group.clustered().value() && !site.keepsData()) {
 			add("Activate the new volumes of " + name, Kind.PLAIN, group, group.nodes(),
 					node -> group.volumes().stream().filter(volume -> site.isCreated(node, volume.device().value()))
 							.map(volume -> "lvchange -asy " + quote(GroupGrowth.path(volume))).toList());
@@ -91,6 +96,32 @@ final class LvmLayer {
 			// Only now, because a volume that takes the rest leaves nothing for a new one.
 			extend(group, group.local() ? seeing : seeing.stream().limit(1).toList(), true);
 		}
+	}
+
+	/** For a restore. The step script would create a missing volume without asking. */
+	private List<String> find(EffectiveVolumeGroup group, EffectiveNode node) {
+		List<String> commands = new ArrayList<>();
+		String name = quote(group.name().value());
+		// A group on a secondary cannot be read, and Pacemaker fails to start it if it is not there.
+		if (volumes.isInstalled(group) || !resources(group).allMatch(site.cluster().replication()::isDualPrimary)) {
+			return commands;
+		}
+		if (resources(group).findAny().isEmpty()) {
+			BlankSpace.physicalVolumes(group).forEach(device -> commands
+					.add("! lvmdevices > /dev/null 2>&1 || lvmdevices --yes --adddev " + quote(device)));
+		}
+		if (group.clustered().value()) {
+			commands.add("vgchange --lockstart " + name);
+		}
+		for (EffectiveVolume volume : group.volumes()) {
+			if (volumes.existsOn(volume, node)) {
+				commands.add(ShellLines.require("lvs --foreign " + quote(GroupGrowth.path(volume)), StorageSite.LOST));
+			}
+		}
+		if (group.local() && !commands.isEmpty()) {
+			commands.add("vgchange -ay " + name);
+		}
+		return commands;
 	}
 
 	/** Stands for the group's free extents. */

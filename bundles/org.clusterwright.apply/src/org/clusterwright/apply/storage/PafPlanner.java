@@ -67,7 +67,8 @@ public final class PafPlanner {
 	/** After the storage is there, and before the design is loaded. */
 	public static void addNewDatabases(Draft draft, Optional<Shells> shells) throws IOException {
 		for (PafPlanner planner : all(draft, shells)) {
-			if (!planner.isInCluster()) {
+			// A restore leaves the database disabled, since a new one would be empty.
+			if (!planner.isInCluster() && draft.restoring().isEmpty()) {
 				planner.planNewDatabase();
 			}
 		}

@@ -56,7 +56,9 @@ final class PartitionWork {
 	private void create(Optional<Disk> disk, PlannedPartition partition) {
 		Target target = new Target(node, partition.device());
 		scripted.add(target);
-		if (disk.isPresent()) {
+		if (disk.isPresent() && site.keepsData()) {
+			site.changes().refuseAsLost(StorageSite.name(node) + " has no " + partition.device());
+		} else if (disk.isPresent()) {
 			site.blank().addPartition(target, disk.get(), layout.stableName(planned).isEmpty(), search.start(partition),
 					search.bytes(partition));
 		} else if (site.isCreated(node, planned.device())) {
@@ -120,7 +122,7 @@ final class PartitionWork {
 	 * without a link may get another name at a reboot; the script refuses one that is not as planned.
 	 */
 	String call(String script) {
-		return found.map(path -> ShellLines.confirmed(script, path)).orElseGet(() -> ShellLines.confirmed(script));
+		return found.map(path -> site.call(script, path)).orElseGet(() -> site.call(script));
 	}
 
 	/** The partitions that the step's script creates or names. */

@@ -83,6 +83,22 @@ final class StorageChanges {
 	private final Set<String> notes = new LinkedHashSet<>();
 	private final Set<String> fullStop = new LinkedHashSet<>();
 	private final Set<String> nodeByNode = new LinkedHashSet<>();
+	private final boolean keepsData;
+
+	/** @param keepsData whether all work that writes to a disk is refused, as in a restore */
+	StorageChanges(boolean keepsData) {
+		this.keepsData = keepsData;
+	}
+
+	boolean keepsData() {
+		return keepsData;
+	}
+
+	/** @param what completes "because" */
+	void refuseAsLost(String what) {
+		refusals.add("A restore formats nothing, and cannot go on, because " + what + ". Attach the disks that hold "
+				+ "the data. If those are lost, build the cluster with apply.");
+	}
 
 	/** Nodes without commands are left out, and so is work without nodes. */
 	Work add(String title, Kind kind, Origin origin, Collection<EffectiveNode> nodes,
@@ -113,10 +129,24 @@ final class StorageChanges {
 
 	/** Adds an act that discards DRBD copies, ahead of the work that makes their new disks. */
 	void addFirst(String title, Origin origin, Part act) {
-		work.addFirst(new Work(title, Kind.CREATE, origin, StepKind.DRBD_COPIES, act));
+		Work added = new Work(title, Kind.CREATE, origin, StepKind.DRBD_COPIES, act);
+		if (!refuses(added)) {
+			work.addFirst(added);
+		}
+	}
+
+	private boolean refuses(Work added) {
+		boolean refuses = keepsData && added.kind() != Kind.PLAIN && added.kind() != Kind.RELOAD;
+		if (refuses) {
+			refuseAsLost("the design would need this step: " + added.title());
+		}
+		return refuses;
 	}
 
 	private Work add(Work added) {
+		if (refuses(added)) {
+			return added;
+		}
 		work.add(added);
 		if (added.kind() == Kind.CREATE_ON_BLANK) {
 			added.parts().add(step -> step.formatsBlankSpace().irreversible(ShellLines.asPhrase(added.title())));

@@ -14,9 +14,11 @@ import java.util.function.Function;
 import org.clusterwright.apply.guard.StorageCondition;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Precondition;
+import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
@@ -37,12 +39,14 @@ final class StorageSite {
 		}
 	}
 
+	static final String LOST = "the disks do not hold what the design describes, and a restore formats nothing";
+
 	private final RunbookCluster runbook;
 	private final Map<String, NodeStorage> nodes;
 	private final Map<String, List<String>> users = new HashMap<>();
 	private final ManagedStorage managed;
 	private final ManagedStorage wanted;
-	private final StorageChanges changes = new StorageChanges();
+	private final StorageChanges changes;
 	private final BlankSpace blank = new BlankSpace(this);
 	private final List<DrbdMove> moves = new ArrayList<>();
 	private final List<DrbdRefill> refills = new ArrayList<>();
@@ -52,6 +56,12 @@ final class StorageSite {
 
 	/** {@code nodes} has an entry for the name of each of the design's nodes. */
 	StorageSite(RunbookCluster runbook, Map<String, NodeStorage> nodes) {
+		this(runbook, nodes, false);
+	}
+
+	/** @param keepsData whether the disks must hold all that the design describes, as in a restore */
+	StorageSite(RunbookCluster runbook, Map<String, NodeStorage> nodes, boolean keepsData) {
+		changes = new StorageChanges(keepsData);
 		this.runbook = runbook;
 		this.nodes = nodes;
 		this.managed = new ManagedStorage(cluster(),
@@ -150,6 +160,30 @@ final class StorageSite {
 		changes.refusals().add(reason);
 	}
 
+	boolean keepsData() {
+		return changes.keepsData();
+	}
+
+	/**
+	 * Calls a step script that creates what is missing, and asks first. In a restore it gets no answer, so it only
+	 * makes the new system know what is on the disks.
+	 */
+	String call(String step, String... operands) {
+		if (!keepsData()) {
+			return ShellLines.confirmed(step, operands);
+		}
+		return ShellLines.require(ShellLines.script(step, List.of(operands)) + " < /dev/null", LOST);
+	}
+
+	/** Adds work whose commands write only through {@link #call}. {@code what} completes "Create". */
+	StorageChanges.Work addCreation(String what, List<BlankSpace.Target> targets, Origin origin,
+			List<EffectiveNode> where, Function<EffectiveNode, List<String>> commands) {
+		if (keepsData()) {
+			return changes.add("Find " + what, StorageChanges.Kind.PLAIN, origin, where, commands);
+		}
+		return changes.add("Create " + what, blank.kindOf("Create " + what, targets), origin, where, commands);
+	}
+
 	void note(String text) {
 		changes.notes().add(text);
 	}
@@ -188,6 +222,9 @@ final class StorageSite {
 
 	/** Refuses a device that holds anything but what an interrupted run leaves on it, which is {@code own}. */
 	void requireBlank(EffectiveNode node, String path, String own, String use) {
+		if (keepsData()) {
+			return;
+		}
 		String place = path + " on " + name(node);
 		Function<NodeStorage, Optional<String>> fault = storage -> storage.device(path)
 				.filter(device -> !device.isBlank() && !device.content().equals(own))

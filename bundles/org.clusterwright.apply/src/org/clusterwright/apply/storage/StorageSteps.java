@@ -63,7 +63,9 @@ public final class StorageSteps {
 		this.draft = draft;
 		drbdFiles = draft.files(file -> file.kind() == FileKind.DRBD && !file.isCosmetic());
 		site = isPlanned(draft.design()) && !draft.state().skips(Skip.STORAGE) && draft.absentNodes().isEmpty()
-				? Optional.of(new StorageSite(runbook(draft.design()), answers(draft.isOffline()))) : Optional.empty();
+				? Optional.of(new StorageSite(runbook(draft.design()), answers(draft.isOffline()),
+						draft.restoring().isPresent()))
+				: Optional.empty();
 	}
 
 	private static boolean isPlanned(Design design) {
@@ -191,8 +193,10 @@ public final class StorageSteps {
 		lvm.plan(false);
 		fileSystems.plan();
 		noteGrownGuests(known);
-		new FirstData(known, data).plan();
-		data.ifPresent(steps -> steps.planDiskCopies(known));
+		if (!known.keepsData()) {
+			new FirstData(known, data).plan();
+			data.ifPresent(steps -> steps.planDiskCopies(known));
+		}
 		fileSystems.release();
 		lvm.release();
 		drbd.release();

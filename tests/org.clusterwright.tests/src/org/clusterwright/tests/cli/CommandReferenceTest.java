@@ -46,6 +46,7 @@ class CommandReferenceTest {
 			Map.entry("JSON of migrate", List.of("cli/Migrate")),
 			Map.entry("JSON of status", List.of("cli/StatusPrinter", "cli/FailoverPrinter",
 					"cli/StatusOverview", "cli/ReadinessJson")),
+			Map.entry("JSON of backup", List.of("cli/BackupCommand")),
 			Map.entry("JSON of why", List.of("cli/Why")),
 			Map.entry("JSON of console", List.of("cli/Console")),
 			Map.entry("JSON of practice status", List.of("cli/PracticePrinter")),

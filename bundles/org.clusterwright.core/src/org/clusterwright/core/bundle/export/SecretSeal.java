@@ -40,7 +40,7 @@ public final class SecretSeal {
 	private static final int ITERATIONS = 0xee;
 	private static final int PEPPER_ROUNDS = 250_000;
 	private static final int BUFFER = 4096;
-	private static final String NOT_OPENED = " cannot be opened: the passphrase is wrong, the file is damaged, or export has not sealed it";
+	private static final String NOT_OPENED = " cannot be opened: the passphrase is wrong, the file is damaged, or Clusterwright has not sealed it";
 
 	private final SecretSource source;
 	private final char[] passphrase;
@@ -106,7 +106,7 @@ public final class SecretSeal {
 		}
 	}
 
-	byte[] seal(byte[] plain, long time) throws IOException {
+	public byte[] seal(byte[] plain, long time) throws IOException {
 		ByteArrayOutputStream sealed = new ByteArrayOutputStream();
 		try {
 			PGPEncryptedDataGenerator encrypted = new PGPEncryptedDataGenerator(

@@ -58,9 +58,18 @@ public final class SecretFile implements SecretSource {
 
 	/** @throws IOException with a message for the user when the file is not private, not readable or not understood */
 	public static SecretFile read(Path file) throws IOException {
+		return of(file, text(file));
+	}
+
+	/** @param file names the text in messages */
+	public static SecretFile of(Path file, String text) throws IOException {
 		SecretFile secrets = new SecretFile();
-		secrets.parse(file, text(file));
+		secrets.parse(file, text);
 		return secrets;
+	}
+
+	public Map<String, String> values() {
+		return Map.copyOf(values);
 	}
 
 	/** As {@link #read(Path)}, and hands over the {@link #warnings}. */
@@ -87,6 +96,15 @@ public final class SecretFile implements SecretSource {
 
 	/** Writes a new file that {@link #read} takes, its owner's alone from the first byte on. @throws IOException when there is a file of the name, or a value has a line break */
 	public static void create(Path file, Map<String, String> values) throws IOException {
+		String text = format(values);
+		try (Writer out = Channels.newWriter(LocalFiles.of(file).create(file, LocalFiles.PRIVATE),
+				StandardCharsets.UTF_8)) {
+			out.append(text);
+		}
+	}
+
+	/** The text of a file with these values. */
+	public static String format(Map<String, String> values) throws IOException {
 		StringBuilder text = new StringBuilder();
 		for (Map.Entry<String, String> secret : values.entrySet()) {
 			if (secret.getValue().chars().anyMatch(c -> c == '\n' || c == '\r')) {
@@ -99,10 +117,7 @@ public final class SecretFile implements SecretSource {
 			DoubtfulValue.of(secret.getValue()).ifPresent(doubt -> text.append(VERBATIM).append(secret.getKey()).append('\n'));
 			text.append(secret.getKey()).append('=').append(secret.getValue()).append('\n');
 		}
-		try (Writer out = Channels.newWriter(LocalFiles.of(file).create(file, LocalFiles.PRIVATE),
-				StandardCharsets.UTF_8)) {
-			out.append(text);
-		}
+		return text.toString();
 	}
 
 	/** The first line of a file that is its owner's alone: a passphrase. @throws IOException with a message for the user */

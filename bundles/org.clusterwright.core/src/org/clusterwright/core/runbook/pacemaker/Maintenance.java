@@ -51,6 +51,9 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		resources.services().stream().findFirst().ifPresent(this::everyday);
 		change();
 		password();
+		if (site.cluster().unmanaged().isEmpty() && site.cluster().stack().name().hasSystem()) {
+			backup();
+		}
 		grow();
 		stop();
 	}
@@ -204,6 +207,19 @@ record Maintenance(RunbookCluster site, DocumentBuilder out, Resources resources
 		out.text("The script asks each fence device that uses the secret, and loads it only if all accept it. If a "
 				+ "node cannot reach a device, test that device with `--dry-run` on another node, "
 				+ "and add `--skip-device ID`. A resource other than a fence device restarts with its new password.");
+	}
+
+	private void backup() {
+		out.section("Take a backup");
+		out.text("Take one at the hand-over, after every change of the design, and whenever a password, a certificate "
+				+ "or a server's settings have changed. Run `sh next.sh backup` in a node's bundle, or "
+				+ "`clusterwright backup FILE` on a machine that can log in to the nodes. Keep the file, its "
+				+ "passphrase and a full export away from the nodes. It holds the keys, secrets and history, but none "
+				+ "of the services' data.");
+		out.text("If all system disks are lost, do not build the cluster again. Install the system on each node, with "
+				+ "sshd and its address on the cluster network, and leave the data disks alone. Run `next.sh --pair` "
+				+ "from the export's folder " + RichText.value(site.name() + "-site") + " on each node, and then "
+				+ "`next.sh restore BACKUP` on one. That formats nothing.");
 	}
 
 	private boolean hasUnitFiles() {

@@ -61,6 +61,7 @@ final class ApplyDialog extends Dialog {
 			label(area, ChangeSummary.of(plan) + ".");
 		}
 		label(area, plan.steps().isEmpty() ? Messages.planUnrecorded : plan.undoSentence());
+		report.backup().ifPresent(backup -> label(area, NLS.bind(Messages.planRestore, backup)));
 		if (report.rollback() > 0) {
 			label(area, NLS.bind(Messages.planRollback, report.rollback()));
 		}

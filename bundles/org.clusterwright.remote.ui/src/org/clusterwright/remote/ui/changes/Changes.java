@@ -245,27 +245,37 @@ public final class Changes {
 	void planAgain(PlanReport report, Map<String, String> values, List<String> without, Runnable then) {
 		Map<String, String> given = Map.copyOf(values);
 		secrets = given;
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), without, report.leftFiles(),
-				report.skipped()), then);
+		plan(report.text(), desk -> desk.planAgain(report, given, without, report.leftFiles(), report.skipped()), then);
 	}
 
 	void planLeavingFiles(PlanReport report, List<String> paths) {
 		Map<String, String> given = Map.copyOf(secrets());
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(), paths,
-				report.skipped()), () -> { });
+		plan(report.text(), desk -> desk.planAgain(report, given, report.without(), paths, report.skipped()),
+				() -> { });
 	}
 
 	void planSkipping(PlanReport report, Skip skip) {
 		Set<Skip> skipped = EnumSet.of(skip);
 		skipped.addAll(report.skipped());
 		Map<String, String> given = Map.copyOf(secrets());
-		plan(report.text(), desk -> desk.plan(report.text(), given, report.rollback(), report.without(),
-				report.leftFiles(), skipped), () -> { });
+		plan(report.text(), desk -> desk.planAgain(report, given, report.without(), report.leftFiles(), skipped),
+				() -> { });
 	}
 
 	void planRollback(String text, int entry) {
 		secrets = Map.of();
 		plan(text, desk -> desk.planRollback(text, entry), () -> { });
+	}
+
+	void planRestore(String text, Path file, String passphrase) {
+		secrets = Map.of();
+		plan(text, desk -> desk.planRestore(text, file, passphrase), () -> { });
+	}
+
+	void backUp(String text, Path file, String passphrase, Consumer<Reading<List<String>>> then) {
+		// The caller's dialog must not keep the view from showing that the work has ended.
+		start(Messages.busyBackup, text, desk -> desk.backUp(text, file, passphrase),
+				result -> display.asyncExec(() -> then.accept(result)));
 	}
 
 	/** Plans again afterward, since the lock's holder may have changed the cluster. */
@@ -274,8 +284,7 @@ public final class Changes {
 		Map<String, String> given = secrets;
 		plan(report.text(), desk -> {
 			desk.breakLock(report.text(), id);
-			return desk.plan(report.text(), given, report.rollback(), report.without(), report.leftFiles(),
-					report.skipped());
+			return desk.planAgain(report, given, report.without(), report.leftFiles(), report.skipped());
 		}, () -> { });
 	}
 

@@ -105,7 +105,8 @@ final class PlanPage extends ChangesPage {
 		Widgets.setShown(apply, !isLocked);
 		apply.setEnabled(isCurrent && shown.canApply());
 		Widgets.setShown(rehearse, changes.cluster().place() == Place.SITE);
-		rehearse.setEnabled(isCurrent && shown.previous().isPresent() && !shown.plan().steps().isEmpty());
+		rehearse.setEnabled(isCurrent && shown.previous().isPresent() && shown.backup().isEmpty()
+				&& !shown.plan().steps().isEmpty());
 		String invitation = changes.isApplying() ? Messages.planApplying
 				: isIdle ? Messages.planInvitation : Messages.waiting;
 		show(shown == null ? withoutAnswer(changes.plan(), Messages.planFailed, invitation)
@@ -138,6 +139,7 @@ final class PlanPage extends ChangesPage {
 		if (shown.rollback() > 0) {
 			lines.heading(NLS.bind(Messages.planRollback, shown.rollback()));
 		}
+		shown.backup().ifPresent(backup -> lines.heading(NLS.bind(Messages.planRestore, backup)));
 		if (!change.steps().isEmpty()) {
 			lines.plain(ChangeSummary.of(change) + ".");
 			change.review().undone().forEach(work -> lines.warning(work.sentence()));
@@ -272,7 +274,7 @@ final class PlanPage extends ChangesPage {
 		if (!canApply(changes, report) || ReadOnlyClusters.refuses(view.getSite().getPage(), changes.cluster())) {
 			return;
 		}
-		boolean isUnsaved = report.rollback() == 0
+		boolean isUnsaved = report.isOfUsersDesign()
 				&& view.design().edited().filter(EditedDesign::isTextDirty).isPresent();
 		if (new ApplyDialog(view.getSite().getShell(), report, isUnsaved).open() == Window.OK
 				&& canApply(changes, report)) {

@@ -48,10 +48,10 @@ final class ProgressPage extends ChangesPage {
 		body.setWeights(9, 11);
 	}
 
-	/** After a rollback that has failed, the rest of it is wanted, and not the user's design. */
+	/** After a rollback or a restore that has failed, the rest of it is wanted, and not the user's design. */
 	private void planAgain() {
 		PlanReport report = shown.report();
-		if (report.rollback() == 0) {
+		if (report.isOfUsersDesign()) {
 			view.plan();
 		} else {
 			view.changes().planAgain(report, view.changes().secrets(), report.without(), () -> { });
@@ -176,6 +176,9 @@ final class ProgressPage extends ChangesPage {
 		if (shown.outcome().map(outcome -> outcome.isResumable()).orElse(true)) {
 			String advice = shown.outcome().filter(outcome -> outcome.entry().rollback() > 0).isPresent()
 					? Messages.runAdviceRollback : Messages.runAdvice;
+			if (shown.report().backup().isPresent()) {
+				advice = Messages.runAdviceRestore;
+			}
 			lines.plain(hasStarted ? NLS.bind(advice, shown.stepsDone(), total) : Messages.runNoStep);
 		}
 		if (!shown.endedByCancel()) {

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2015,SC2034,SC2154
 # ---------------------------------------------------------------- the command line that travels beside the bundles
-commands='status why logs plan apply drift history rollback operate support'
+commands='status why logs plan apply drift history rollback operate support backup restore'
 apply_state=/var/lib/clusterwright-apply
 scratch='' unsealed=''
 # The program's cache for a quick start would take a node's processor for a minute.
@@ -119,8 +119,12 @@ run_program() { # command, its arguments
 	shift
 	find_program
 	make_scratch
-	open_file "$here/$(listed "$here/SHA256SUMS" '[^/]*\.cluster(\.gpg)?')" "$cluster.cluster"
-	design=$opened
+	design=
+	# A backup has its own.
+	if [ "$verb" != restore ]; then
+		open_file "$here/$(listed "$here/SHA256SUMS" '[^/]*\.cluster(\.gpg)?')" "$cluster.cluster"
+		design=$opened
+	fi
 	# A report is written beside the design.
 	[ "$verb ${1-}" != "operate drill" ] || has_option -o "$@" || set -- "$@" -o "$here"
 	case $verb in plan | apply)
@@ -130,7 +134,9 @@ run_program() { # command, its arguments
 		elif [ -f "$here/change.md" ]; then
 			die "$node is new in this change, so use the bundle of another node"
 		fi
-		has_option --secrets "$@" || ! open_secrets || set -- "$@" --secrets "$opened"
+		has_option --secrets "$@" || ! open_secrets || set -- "$@" --secrets "$opened" ;;
+	esac
+	case $verb in plan | apply | restore)
 		if ! has_option --packages "$@" && listed "$here/SHA256SUMS" '(packages|images|supplied)/.*' > /dev/null; then
 			! listed "$here/SHA256SUMS" 'files\.gpg' > /dev/null || ask_passphrase
 			open_seal || die "$why. Nothing was changed"
@@ -143,5 +149,5 @@ run_program() { # command, its arguments
 		find_nodes "$scratch" "$verb"
 		set -- "$@" -F "$scratch/config"
 	fi
-	CLUSTERWRIGHT_SCRIPT="$here/$program" "$launcher" "$verb" "$design" "$@" 8>&-
+	CLUSTERWRIGHT_SCRIPT="$here/$program" "$launcher" "$verb" ${design:+"$design"} "$@" 8>&-
 }
