@@ -9,6 +9,7 @@ import org.clusterwright.apply.backup.ClusterBackup;
 import org.clusterwright.apply.state.Backup;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 
 /** Saves what a design cannot make again. */
 final class BackupCommand extends Verb {
@@ -44,8 +45,9 @@ final class BackupCommand extends Verb {
 			Backup backup = result.backup();
 			BackupFile.write(backup, file, passphrase);
 			result.gaps().forEach(call::warn);
-			session.json().addProperty("file", file.toString());
-			session.json().add("warnings", new Gson().toJsonTree(result.gaps()));
+			JsonObject json = session.json();
+			json.addProperty("file", file.toString());
+			json.add("warnings", new Gson().toJsonTree(result.gaps()));
 			session.say("Saved " + file.toAbsolutePath() + ". Keep it and its passphrase away from the nodes. It holds "
 					+ "none of the services' data.");
 			return result.gaps().isEmpty() ? OK : CHANGES;

@@ -8,11 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.backup.BackupFile;
 import org.clusterwright.apply.offline.Baseline;
+import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.remote.ui.changes.Changes;
 import org.clusterwright.remote.ui.changes.ChangesView;
@@ -29,6 +34,7 @@ import org.eclipse.swt.graphics.Rectangle;
 import org.eclipse.swt.widgets.Button;
 import org.eclipse.swt.widgets.Composite;
 import org.eclipse.swt.widgets.Event;
+import org.eclipse.swt.widgets.Label;
 import org.eclipse.swt.widgets.Table;
 import org.eclipse.swt.widgets.TableItem;
 import org.eclipse.swt.widgets.Text;
@@ -196,6 +202,50 @@ class ChangesViewTest {
 		chooseFolder("");
 		await("changes.plan.summary", "Apply will ask for the secret");
 		assertFalse(stepTitles().contains("Copy the collected files"));
+	}
+
+	@Test
+	void aBackupNeedsItsPassphraseTwiceAndSaysWhyItFails(@TempDir Path temp) throws Exception {
+		nodes.beBlank(ExportPages.DESIGN);
+		plan("changes-backup", ExportPages.DESIGN);
+		await("changes.plan.summary", "Apply will ask for the secret");
+		List<String> dialogs = Clicks.dialogs(Clicks.fill("backup.file", temp + "/saved"),
+				Clicks.fill("backup.passphrase", "words"), Clicks.button("OK"), _ -> {
+					Workbench.picture("changes-backup");
+					return true;
+				}, Clicks.fill("backup.repeat", "words"), Clicks.button("OK"),
+				shells -> shells.stream().anyMatch(shell -> Stream.of(shell.getChildren()).anyMatch(
+						child -> child instanceof Label label && label.getText().contains("is not set up"))),
+				Clicks.button("OK"));
+		Clicks.run("org.clusterwright.remote.ui.backup");
+		Workbench.await(() -> dialogs.size() == 8, dialogs::toString);
+		assertFalse(Files.exists(temp.resolve("saved")));
+	}
+
+	@Test
+	void aRestoreIsPlannedFromItsBackupAlsoTheSecondTime(@TempDir Path temp) throws Exception {
+		String text = ExportPages.DESIGN;
+		SortedMap<String, Backup.NodeFiles> none = new TreeMap<>(
+				Map.of("any", new Backup.NodeFiles(List.of(), new byte[0])));
+		String name = text.replaceFirst("(?s).*?cluster (\\S+).*", "$1");
+		BackupFile.write(new Backup(name, "2027-01-09T12:00:00Z", text, Map.of(), "", List.of(), none, none,
+				new TreeMap<>()), temp.resolve("saved"), "words");
+		nodes.beBlank(text);
+		plan("changes-restore", text);
+		await("changes.plan.summary", "Apply will ask for the secret");
+		Clicks.dialogs(Clicks.fill("backup.file", temp + "/saved"), Clicks.fill("backup.passphrase", "words"),
+				Clicks.button("OK"));
+		Clicks.run("org.clusterwright.remote.ui.restore");
+		String heading = "Restores the backup of " + name + " from 2027-01-09T12:00:00Z";
+		await("changes.plan.summary", heading);
+		assertTrue(stepTitles().contains("End the restore"), stepTitles());
+		Workbench.picture("changes-restore");
+
+		ExportPages.mirror(temp);
+		editor.document().replace(0, 0, "\n");
+		chooseFolder(temp.resolve("mirror").toString());
+		await("changes.plan.summary", "come from " + temp.resolve("mirror"));
+		assertTrue(text("changes.plan.summary").contains(heading), text("changes.plan.summary"));
 	}
 
 	private static void chooseFolder(String path) {
