@@ -74,8 +74,6 @@ find_program() {
 	fi
 }
 
-# For open_seal too. A node may have no gpg, and that would ask once for each file.
-gpg() { "$launcher" unseal "$3" --passphrase-file "$scratch/passphrase"; } # -q -d file
 ask_passphrase() {
 	[ ! -f "$scratch/passphrase" ] || return 0
 	printf 'Passphrase of the bundle: ' >&2
@@ -119,6 +117,9 @@ run_program() { # command, its arguments
 	shift
 	find_program
 	make_scratch
+	# For open_seal too. A node may have no gpg, and that would ask once for each file. It is defined only here,
+	# because a build's steps need the real one.
+	gpg() { "$launcher" unseal "$3" --passphrase-file "$scratch/passphrase"; } # -q -d file
 	design=
 	# A backup has its own.
 	if [ "$verb" != restore ]; then
