@@ -23,8 +23,6 @@ def restore(trial: Trial) -> None:
     script = f"sh /root/{rack.design.name}-site/next.sh"
     technician = Technician(trial.administrator)
     before = [rack.consoles[node].run(IDENTITY) for node in rack.nodes]
-    # The snapshot may have an earlier program.
-    technician.carry(rack.design)
     technician.run(first, f"{script} backup -o {BACKUP}")
     expect("Saved " in technician.screen(first) and "warning" not in technician.screen(first), technician.screen(first))
     saved = base64.b64decode(rack.consoles[first].run(f"base64 {BACKUP}"))

@@ -48,6 +48,8 @@ final class BackupCommand extends Verb {
 			JsonObject json = session.json();
 			json.addProperty("file", file.toString());
 			json.add("warnings", new Gson().toJsonTree(result.gaps()));
+			session.say("Keys, files and settings: " + (backup.paths().isEmpty() ? "none"
+					: String.join(" ", backup.paths())));
 			session.say("Saved " + file.toAbsolutePath() + ". Keep it and its passphrase away from the nodes. It holds "
 					+ "none of the services' data.");
 			return result.gaps().isEmpty() ? OK : CHANGES;

@@ -49,6 +49,7 @@ import org.clusterwright.model.text.WordList;
 /** Reads a backup from the nodes, and changes nothing there. The cluster need not run. */
 public final class ClusterBackup {
 	private static final String SCRIPT = DataLines.text(ClusterBackup.class, "backup.sh");
+	private static final String OWNERS = "owners in ";
 	/** In bytes, for the files of one node, and again for its settings. */
 	private static final long LARGEST_FILES = 8 << 20;
 
@@ -56,7 +57,8 @@ public final class ClusterBackup {
 	public record Result(Backup backup, List<String> gaps) {
 	}
 
-	private record Answer(Backup.NodeFiles files, Backup.NodeFiles settings, List<String> accounts) {
+	private record Answer(Backup.NodeFiles files, Backup.NodeFiles settings, List<String> accounts,
+			List<String> mounted) {
 	}
 
 	private final Shells shells;
@@ -88,6 +90,12 @@ public final class ClusterBackup {
 				design.parsed().text(), secrets(live, given), cib.xml(), accounts(answers), files, settings,
 				Journal.files(shells, draft.nodes()));
 		findGaps(backup, live);
+		List<String> unread = new ArrayList<>(mountPoints(cib));
+		answers.values().forEach(answer -> unread.removeAll(answer.mounted()));
+		if (!unread.isEmpty()) {
+			gaps.add("Not checked: which accounts own the data in " + WordList.of(unread) + ", because no node can "
+					+ "read that now. After a restore, they may have other IDs.");
+		}
 		return new Result(backup, List.copyOf(gaps));
 	}
 
@@ -130,16 +138,31 @@ public final class ClusterBackup {
 	private Answer ask(String node, CibElement cib) throws IOException {
 		String users = String.join(" ", WorkloadSteps.accounts(design.cluster().servicePrograms().all()));
 		Sections sections = new Sections();
-		String script = sections.function() + SCRIPT + "\nlargest=" + LARGEST_FILES + " users="
+		List<String> files = paths(node);
+		List<String> settings = wanted(ServerSettings.paths(design.cluster(), cib));
+		StringBuilder script = new StringBuilder(sections.function() + SCRIPT + "\nlargest=" + LARGEST_FILES + " users="
 				+ ShellQuote.single(users) + " " + RestoreSteps.designed(design, node) + "\n"
-				+ questions("files", paths(node))
-				+ questions("settings", wanted(ServerSettings.paths(design.cluster(), cib)))
-				+ "ask accounts show_accounts "
-				+ Scripts.words(CibMount.all(cib).stream().map(CibMount::point).toList()) + "\n" + Sections.END;
-		Map<String, Fact<String>> facts = sections.facts(node, shells.query(node, script).output())
+				+ questions("files", files) + questions("settings", settings) + "ask accounts if_there show_accounts "
+				+ Scripts.words(files) + " " + Scripts.words(settings) + "\n");
+		for (String point : mountPoints(cib)) {
+			script.append("ask " + ShellQuote.single(OWNERS + point) + " show_data_owners " + ShellQuote.single(point)
+					+ "\n");
+		}
+		Map<String, Fact<String>> facts = sections.facts(node, shells.query(node, script + Sections.END).output())
 				.orElseThrow(() -> new Refusal(RefusalCode.UNSEEN, "the answer of " + node + " breaks off"));
-		return new Answer(archive(facts, "files"), archive(facts, "settings"),
-				known(facts.get("accounts"), "").lines().toList());
+		List<String> accounts = new ArrayList<>(known(facts.get("accounts"), "").lines().toList());
+		List<String> mounted = new ArrayList<>();
+		for (String point : mountPoints(cib)) {
+			facts.get(OWNERS + point).ifKnown().ifPresent(owners -> {
+				accounts.addAll(owners.lines().toList());
+				mounted.add(point);
+			});
+		}
+		return new Answer(archive(facts, "files"), archive(facts, "settings"), accounts, mounted);
+	}
+
+	private static List<String> mountPoints(CibElement cib) {
+		return CibMount.all(cib).stream().map(CibMount::point).distinct().toList();
 	}
 
 	private static String questions(String kind, List<String> paths) {

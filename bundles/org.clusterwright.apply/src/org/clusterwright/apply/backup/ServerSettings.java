@@ -19,9 +19,13 @@ final class ServerSettings {
 			"postgresql.*", List.of("/etc/postgresql"),
 			"mariadb.*|mysqld?", List.of("/etc/mysql", "/etc/my.cnf", "/etc/my.cnf.d"),
 			"redis.*", List.of("/etc/redis", "/etc/redis.conf"),
-			"valkey.*", List.of("/etc/valkey"),
+			"named|bind9", List.of("/etc/bind"),
+			"slapd", List.of("/etc/ldap", "/etc/openldap"),
+			"dhcpd|isc-dhcp-server", List.of("/etc/dhcp"),
+			"postfix.*", List.of("/etc/postfix", "/etc/aliases", "/etc/aliases.db"),
 			"smbd?", List.of("/etc/samba"),
-			"nfs-.*", List.of("/etc/nfs.conf", "/etc/nfs.conf.d", "/etc/idmapd.conf"));
+			"nfs-.*", List.of("/etc/nfs.conf", "/etc/nfs.conf.d", "/etc/idmapd.conf", "/etc/exports",
+					"/etc/exports.d"));
 	private static final List<String> USUAL = List.of("/etc/%s", "/etc/%s.conf", "/etc/default/%s", "/etc/sysconfig/%s",
 			"/etc/systemd/system/%s.service", "/etc/systemd/system/%s.service.d");
 

@@ -59,12 +59,19 @@ show_user() { # name or ID
 	echo "$entry" | awk -F : '{ print "user", $1, $3, $4, $6, $7 }'
 }
 
-# The servers' accounts, and the owners of what is at the top of the cluster's file systems.
-show_accounts() { # mount points
+show_owners() { # paths, then what limits find
+	owners=$(timeout 60 find "$@" -ignore_readdir_race -printf 'user %U\ngroup %G\n') || exit
+	echo "$owners" | sort -u | while read -r kind id; do "show_$kind" "$id"; done
+}
+
+# The databases' accounts, and the owners of the files that are saved.
+show_accounts() { # paths
 	for user in $users; do show_user "$user"; done
-	for point; do
-		mountpoint -q "$point" || continue
-		owners=$(timeout 60 find "$point/" -xdev -maxdepth 2 -ignore_readdir_race -printf 'user %U\ngroup %G\n') || exit
-		echo "$owners" | sort -u | while read -r kind id; do "show_$kind" "$id"; done
-	done
+	for path; do show_owners -H "$path"; done
+}
+
+# Only a node that has mounted a file system can tell who owns what is at its top.
+show_data_owners() { # mount point
+	mountpoint -q "$1" || absent
+	show_owners "$1/" -xdev -maxdepth 2
 }

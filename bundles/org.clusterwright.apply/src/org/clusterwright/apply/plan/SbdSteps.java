@@ -33,7 +33,10 @@ final class SbdSteps {
 		String file = addSettings(draft, step);
 		step.require(added, "(. " + file + " && test -c \"${SBD_WATCHDOG_DEV:-/dev/watchdog}\")", "SBD needs a "
 				+ "watchdog. Turn it on in the firmware or add one to the virtual machine, then apply again.");
-		if (draft.isBuild()) {
+		if (draft.restoring().isPresent()) {
+			devices.forEach(device -> step.require(added, "sbd -d " + quote(device) + " dump", "Attach the SBD disk "
+					+ device + ". If it is new, give it a header as in \"SBD\" in the runbook. Then restore again."));
+		} else if (draft.isBuild()) {
 			RewriteSbd headers = new RewriteSbd(draft,
 					devices.stream().map(new SbdComparison(draft)::wantedHeader).toList());
 			headers.addChecks(step, added);

@@ -3,6 +3,7 @@ package org.clusterwright.apply.state;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * What a design cannot make again of a cluster. It holds none of the services' data.
@@ -33,6 +34,12 @@ public record Backup(String cluster, String taken, String design, Map<String, St
 
 	public NodeFiles settingsOf(String node) {
 		return settings.getOrDefault(node, settings.firstEntry().getValue());
+	}
+
+	/** All files and directories that it has of any node. */
+	public List<String> paths() {
+		return Stream.concat(files.values().stream(), settings.values().stream()).flatMap(own -> own.paths().stream())
+				.distinct().sorted().toList();
 	}
 
 	/** Whether every one of these nodes gets the path. */

@@ -9,11 +9,13 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.BlankSpace.Target;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.formats.Procedure;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Origin;
@@ -27,7 +29,11 @@ import org.clusterwright.model.text.WordList;
 record DiskLayer(StorageSite site) {
 	void plan() {
 		partition(layout -> layout.disks().stream(), Procedure::partition);
-		arrays();
+		if (site.keepsData()) {
+			findArrays();
+		} else {
+			arrays();
+		}
 		partition(layout -> layout.arrays().stream().map(PlannedArray::disk), Procedure::partitionArray);
 	}
 
@@ -86,6 +92,30 @@ record DiskLayer(StorageSite site) {
 				nodes.subList(writers, nodes.size()), node -> commands.apply(all.get(nodes.indexOf(node)), false));
 	}
 
+	/** A new system may know an array by another name, or not at all. The script then only records it. */
+	private void findArrays() {
+		for (EffectiveNode node : site.cluster().nodes()) {
+			for (PlannedArray array : site.cluster().partitions().of(node).arrays()) {
+				String step = Procedure.createArray(array.name());
+				if (site.runbook().step(node, step).isEmpty()) {
+					continue;
+				}
+				String device = ShellWords.quote(array.device());
+				String members = Scripts.words(array.members().stream().map(Effective::value).toList());
+				List<String> commands = new ArrayList<>(ShellLines.onlyIf("! mdadm --detail " + device + " > /dev/null",
+						List.of("lsblk -nrpo NAME " + members + " | grep -x '/dev/md[0-9]*' | sort -u "
+								+ "| xargs -r mdadm --stop",
+								ShellLines.require("mdadm --assemble " + device + " " + members, StorageSite.LOST))));
+				commands.addAll(List.of("udevadm settle || true", site.call(step)));
+				site.changes().add("Find the RAID array " + array.name() + " on " + StorageSite.name(node), Kind.PLAIN,
+						array.level().origin(), List.of(node), _ -> commands);
+				if (site.on(node).device(array.device()).isEmpty()) {
+					site.create(node, array.device());
+				}
+			}
+		}
+	}
+
 	private void arrays() {
 		Map<String, List<EffectiveNode>> missing = new LinkedHashMap<>();
 		Map<String, List<Target>> devices = new LinkedHashMap<>();
@@ -101,8 +131,11 @@ record DiskLayer(StorageSite site) {
 				}
 			}
 		}
-		missing.forEach((name, nodes) -> site.addCreation("the RAID array " + name, devices.get(name),
-				origins.get(name), nodes, _ -> List.of(site.call(Procedure.createArray(name)))));
+		missing.forEach((name, nodes) -> {
+			String title = "Create the RAID array " + name;
+			site.changes().add(title, site.blank().kindOf(title, devices.get(name)), origins.get(name), nodes,
+					_ -> List.of(ShellLines.confirmed(Procedure.createArray(name))));
+		});
 	}
 
 	private boolean isMissing(EffectiveNode node, PlannedArray array) {

@@ -46,7 +46,10 @@ final class DrbdLayer {
 	void plan(Set<String> changedFiles) {
 		List<ReplicatedResource> all = site.runbook().replicated();
 		for (ReplicatedResource resource : all) {
-			discardVoidMetadata(resource);
+			// In a restore, a backing disk may not show yet. The start checks its metadata when it does.
+			if (!site.keepsData()) {
+				discardVoidMetadata(resource);
+			}
 			Optional<DrbdMove> move = DrbdMove.of(site, draft, resource);
 			if (move.isPresent()) {
 				prepare(move.get());

@@ -106,8 +106,11 @@ final class FileSystemLayer {
 		managed.map(resource -> resource.name().value()).filter(name -> !site.on(node).drbd().isPrimary(name))
 				.ifPresent(name -> site.refuse("A file system can only be added on the DRBD resource " + name
 						+ " while it is primary on " + StorageSite.name(node) + ". Move it there, and plan again."));
-		site.addCreation("the " + fs.type().value() + " file system on " + device,
-				List.of(new BlankSpace.Target(node, device)), fs.resource().name().origin(), List.of(node),
+		String title = (site.keepsData() ? "Find the " : "Create the ") + fs.type().value() + " file system on "
+				+ device;
+		Kind kind = site.keepsData() ? Kind.PLAIN
+				: site.blank().kindOf(title, List.of(new BlankSpace.Target(node, device)));
+		site.changes().add(title, kind, fs.resource().name().origin(), List.of(node),
 				_ -> List.of(site.call(Procedure.SERVICE_FILE_SYSTEMS, device)))
 				.requires(site.deviceIsUnused(device));
 	}

@@ -18,7 +18,6 @@ import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
-import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.text.WordList;
 
@@ -173,15 +172,6 @@ final class StorageSite {
 			return ShellLines.confirmed(step, operands);
 		}
 		return ShellLines.require(ShellLines.script(step, List.of(operands)) + " < /dev/null", LOST);
-	}
-
-	/** Adds work whose commands write only through {@link #call}. {@code what} completes "Create". */
-	StorageChanges.Work addCreation(String what, List<BlankSpace.Target> targets, Origin origin,
-			List<EffectiveNode> where, Function<EffectiveNode, List<String>> commands) {
-		if (keepsData()) {
-			return changes.add("Find " + what, StorageChanges.Kind.PLAIN, origin, where, commands);
-		}
-		return changes.add("Create " + what, blank.kindOf("Create " + what, targets), origin, where, commands);
 	}
 
 	void note(String text) {

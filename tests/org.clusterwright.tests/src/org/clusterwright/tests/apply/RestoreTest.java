@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.backup.BackupFile;
@@ -71,7 +70,8 @@ class RestoreTest {
 	void record() {
 		built = new RecordedCluster("built", directory);
 		Map<String, String> answers = Map.of("paths-of-files", KEY + "\n", "files", "a2V5\n", "paths-of-settings", "",
-				"settings", "", "accounts", "group shop 107\nuser shop 105 107 /var/lib/shop /bin/false\n");
+				"settings", "", "accounts", "", "owners in /srv/nfs",
+				"user shop 105 107 /var/lib/shop /bin/false\ngroup shop 107\n");
 		for (String node : NODES) {
 			answers.forEach((heading, text) -> {
 				built.answer(node, heading, text);
@@ -105,6 +105,8 @@ class RestoreTest {
 		assertEquals(List.of(), result.gaps());
 		assertEquals(RecordedCluster.TEXT, result.backup().design());
 		assertEquals(Map.of("bmc", "rack-Secret-1"), result.backup().secrets());
+		assertEquals(List.of("group shop 107", "user shop 105 107 /var/lib/shop /bin/false"),
+				result.backup().accounts());
 		assertFalse(result.toString().contains("rack-Secret-1"));
 	}
 
@@ -113,10 +115,12 @@ class RestoreTest {
 		built.editAll("cib", "(node2-instance_attributes-password\" name=\"password\" value=\")", "$1other-");
 		built.editAll("cib", "rw,sync", "rw,async");
 		built.answer("node2", "paths-of-files", "");
+		NODES.forEach(node -> built.sections(node).put("status of owners in /srv/nfs", "222\n"));
 		ClusterBackup.Result result = take();
 		assertEquals(Map.of(), result.backup().secrets());
-		assertEquals(3, result.gaps().size(), result.gaps()::toString);
-		for (String words : List.of("different values", "node2 has no " + KEY, "differs from its design")) {
+		assertEquals(4, result.gaps().size(), result.gaps()::toString);
+		for (String words : List.of("different values", "node2 has no " + KEY, "differs from its design",
+				"own the data in /srv/nfs")) {
 			assertTrue(result.gaps().toString().contains(words), words);
 		}
 	}

@@ -141,6 +141,14 @@ class NextScriptTest {
 	}
 
 	@Test
+	void aStepGetsTheSystemsGpg() throws IOException {
+		Tool.require("gpg");
+		export(SiteStep.run(Order.ORDERED, FIRST, "gpg --version | grep GnuPG\n" + note("a")));
+		site.follow("n1", "", COMPLETE);
+		assertEquals(List.of("a n1"), site.log());
+	}
+
+	@Test
 	void aQuestionNeedsItsAnswer() throws IOException {
 		export(SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "true").withText("needless"),
 				SiteStep.of(Kind.ASK, Order.ONCE, BOTH, "false").withText("Is it safe?"),
