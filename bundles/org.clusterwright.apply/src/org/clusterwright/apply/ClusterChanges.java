@@ -27,7 +27,6 @@ import org.clusterwright.apply.plan.ChangePlanner;
 import org.clusterwright.apply.plan.CollectedSteps;
 import org.clusterwright.apply.plan.FileRenewal;
 import org.clusterwright.apply.plan.MembershipSteps;
-import org.clusterwright.apply.plan.RestoreSteps;
 import org.clusterwright.apply.plan.StackUpgrade;
 import org.clusterwright.apply.review.Reviewer;
 import org.clusterwright.apply.run.ApplyOutcome;
@@ -163,17 +162,9 @@ public final class ClusterChanges implements AutoCloseable {
 		renewing = Optional.of(new Draft.Renewal(earlier, later));
 	}
 
-	/** From now on, plans restore this backup. They are for the design that {@link #designIn} gives. */
+	/** From now on, plans restore this backup. They are for the design that {@link ClusterBackup#designIn} gives. */
 	public void restore(Backup backup) {
 		restoring = Optional.of(backup);
-	}
-
-	public static Design designIn(Backup backup, ClusterLanguage language) throws Refusal {
-		// A rule that is newer than the backup must not keep its cluster down.
-		Design design = Design.despiteErrors(language.validate(backup.design())).orElseThrow(() -> new Refusal(
-				RefusalCode.DESIGN, "this version of Clusterwright cannot read the design in " + backup));
-		RestoreSteps.requireRestorable(design);
-		return design;
 	}
 
 	/** @param given only says where the nodes are, if they know the design that was applied last */

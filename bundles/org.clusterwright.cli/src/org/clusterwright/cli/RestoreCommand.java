@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-import org.clusterwright.apply.ClusterChanges;
 import org.clusterwright.apply.backup.BackupFile;
+import org.clusterwright.apply.backup.ClusterBackup;
 import org.clusterwright.apply.state.Backup;
 import org.clusterwright.apply.state.Design;
 
@@ -39,7 +39,7 @@ final class RestoreCommand extends Verb {
 			throw new IOException(file + " is not a backup of a cluster; name a file that backup has written");
 		}
 		Backup backup = BackupFile.read(file, Passphrase.forOpening(call, "Passphrase of the backup: "));
-		Design design = ClusterChanges.designIn(backup, call.language());
+		Design design = ClusterBackup.designIn(backup, call.language());
 		return ChangeSession.run(call, call.language(), Optional.of(design), "", session -> {
 			session.changes().restore(backup);
 			session.say("Restoring " + backup + ".");

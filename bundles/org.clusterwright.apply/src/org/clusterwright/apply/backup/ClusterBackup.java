@@ -40,6 +40,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
 import org.clusterwright.core.output.write.SecretSource;
+import org.clusterwright.dsl.ide.ClusterLanguage;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.text.DataLines;
@@ -73,6 +74,14 @@ public final class ClusterBackup {
 		draft = new Draft(inputs);
 		design = draft.design();
 		packed = PackingList.of(design.cluster(), design.plan()).items();
+	}
+
+	public static Design designIn(Backup backup, ClusterLanguage language) throws Refusal {
+		// A rule that is newer than the backup must not keep its cluster down.
+		Design design = Design.despiteErrors(language.validate(backup.design())).orElseThrow(() -> new Refusal(
+				RefusalCode.DESIGN, "this version of Clusterwright cannot read the design in " + backup));
+		RestoreSteps.requireRestorable(design);
+		return design;
 	}
 
 	/** @param given values for the secrets that the nodes do not show */

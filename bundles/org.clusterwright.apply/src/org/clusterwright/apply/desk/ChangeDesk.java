@@ -97,7 +97,7 @@ public record ChangeDesk(Supplier<ClusterLanguage> language, Shells.Login login,
 		}
 		try (ClusterChanges changes = open()) {
 			changes.restore(backup);
-			return plan(changes, ClusterChanges.designIn(backup, language.get()), Map.of(), 0);
+			return plan(changes, ClusterBackup.designIn(backup, language.get()), Map.of(), 0);
 		}
 	}
 

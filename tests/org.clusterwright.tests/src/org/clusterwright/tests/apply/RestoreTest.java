@@ -88,7 +88,7 @@ class RestoreTest {
 
 	private static Proposal restore(RecordedCluster cluster, Backup backup) throws IOException {
 		cluster.changes.restore(backup);
-		return accepted(cluster.changes.plan(ClusterChanges.designIn(backup, Designs.LANGUAGE), SecretSource.NONE, 0));
+		return accepted(cluster.changes.plan(ClusterBackup.designIn(backup, Designs.LANGUAGE), SecretSource.NONE, 0));
 	}
 
 	private static List<String> titles(ChangePlan plan) {
