@@ -14,7 +14,7 @@ from host import Failure, run, say
 from rack import CLIENT, Rack
 
 MAIN = "org.clusterwright.cli.Main"
-HOME = Path(__file__).resolve().parents[4] / ".build/cli/home"
+ROOT = Path(__file__).resolve().parents[4]
 MAKE_IMAGE = """
 mkdir -p "$1/bin" && cd "$1" && cp /bin/busybox bin && echo "$2" > index.html
 ldd bin/busybox | grep -o '/[^ ]*' | xargs -r cp --parents -t .
@@ -70,7 +70,9 @@ class Office:
         output = self.folder / file.stem
         export = java_command(MAIN, "export", file, *earlier, "-o", output, "--packages", collected, "--with-secrets",
                               "--secrets", "values", "--passphrase-file", "passphrase", "--sign", "key")
-        carrying = {"CLUSTERWRIGHT_HOME": str(HOME)} if HOME.is_dir() else {}
+        # This builds the command line that the export carries, unless that is up to date.
+        run(ROOT / "clusterwright", "version")
+        carrying = {"CLUSTERWRIGHT_HOME": str(ROOT / ".build/cli/home")}
         said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True, env=os.environ | carrying)
         # The nodes have gpg from their build.
         allowed = "(?!packages missing from the bundles: gpg, gpg-agent[.])" if since else ""

@@ -76,8 +76,8 @@ find_program() {
 
 ask_passphrase() {
 	[ ! -f "$scratch/passphrase" ] || return 0
-	printf 'Passphrase of the bundle: ' >&2
 	if echo_on=$(stty -g 2> /dev/null); then trap 'stty "$echo_on"; exit 3' HUP INT TERM; stty -echo; fi
+	printf 'Passphrase of the bundle: ' >&2
 	IFS= read -r passphrase
 	[ -z "$echo_on" ] || stty "$echo_on"
 	trap 'exit 3' HUP INT TERM
