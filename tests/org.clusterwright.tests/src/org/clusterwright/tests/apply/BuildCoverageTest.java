@@ -55,6 +55,7 @@ class BuildCoverageTest {
 			Map.entry("(?:apt|dnf) install (.*)", " install $1"),
 			// Apply uploads the bundle, and install.sh backs up what it replaces.
 			Map.entry("tar -C /root -xzf .*|tar -czf /root/etc-before-cluster.tar.gz /etc", "sh install.sh"),
+			Map.entry("python3 -m tarfile -e .*", "sh install.sh"),
 			Map.entry("firewall-cmd --reload|systemctl (reload-or-restart nftables|restart chronyd?)", "\nreboot\n"),
 			Map.entry("sh steps/12-key-files.sh", "/dev/urandom"),
 			Map.entry("(corosync-qdevice-net-certutil -Q -n \\S+ \\S+) .*", "$1"),
