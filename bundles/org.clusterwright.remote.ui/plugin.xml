@@ -386,8 +386,6 @@
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
       <command commandId="org.clusterwright.remote.ui.planChanges" mnemonic="g"/>
       <command commandId="org.clusterwright.remote.ui.showDrift" mnemonic="D"/>
-      <command commandId="org.clusterwright.remote.ui.backup" mnemonic="k"/>
-      <command commandId="org.clusterwright.remote.ui.restore" mnemonic="e"/>
     </menuContribution>
     <menuContribution locationURI="toolbar:org.clusterwright.ui.toolbar?after=org.clusterwright.ui.exportBundles">
       <command commandId="org.clusterwright.remote.ui.planChanges"/>
@@ -413,6 +411,9 @@
   <extension point="org.eclipse.ui.menus">
     <menuContribution locationURI="menu:org.clusterwright.remote.ui.menu?endof=additions">
       <menu id="org.clusterwright.remote.ui.supportMenu" label="%menu.support">
+        <command commandId="org.clusterwright.remote.ui.backup" mnemonic="k"/>
+        <command commandId="org.clusterwright.remote.ui.restore" mnemonic="e"/>
+        <separator name="support" visible="true"/>
         <command commandId="org.clusterwright.remote.ui.support" mnemonic="u"/>
         <command commandId="org.clusterwright.remote.ui.supportFromFiles" mnemonic="f"/>
       </menu>

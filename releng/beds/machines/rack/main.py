@@ -36,7 +36,7 @@ from stock import Site, login_network
 from technician import Technician
 from trial import Trial
 
-MOST_TYPED_COMMANDS = 15
+MOST_TYPED_COMMANDS = 12
 
 
 def parse_arguments() -> argparse.Namespace:

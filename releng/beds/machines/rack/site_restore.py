@@ -4,7 +4,7 @@ import base64
 from jobs import expect
 from rack import in_parallel
 from site_visit import expect_certificate
-from technician import KEY, KEY_QUESTION, Technician
+from technician import KEY, Technician
 from trial import Trial
 
 MOST_TYPED_COMMANDS = 5
@@ -35,10 +35,10 @@ def restore(trial: Trial) -> None:
     rack.consoles[first].run(f"cat > {BACKUP}", stdin=saved)
 
     technician.typed.clear()
-    trial.administrator.answers.insert(0, (KEY_QUESTION, "new"))
+    technician.use_key("new")
     for node in rack.nodes:
         technician.run(node, f"{script} --pair")
-        trial.administrator.answers[0] = (KEY_QUESTION, KEY.findall(technician.screen(first))[-1])
+        technician.use_key(KEY.findall(technician.screen(first))[-1])
     technician.follow(first, f"{script} restore {BACKUP}", "Done. The cluster is as designed")
     rack.note(f"the restore took {len(technician.typed)} typed commands")
     expect(len(technician.typed) <= MOST_TYPED_COMMANDS, f"the restore took {technician.typed}")

@@ -54,7 +54,6 @@ def try_mistakes(trial: Trial) -> None:
     files = console.run(FILES, 300)
     for command, words in [(f"/root/wrong/{first}/next.sh --build", f"this bundle is for {first}"),
                            (f"/root/{second}/next.sh --join", "so the node is not new"),
-                           (f"/root/{second}/next.sh 1-000", "is mistyped"),
                            (f"/root/{second}/next.sh --build", "has its services already"),
                            ("/root/damaged/next.sh", "the bundle is damaged")]:
         status, said = console.attempt(f"sh {command} 2>&1", 300)

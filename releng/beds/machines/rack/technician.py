@@ -4,7 +4,6 @@ import random
 import re
 import threading
 import time
-from concurrent.futures import Future, ThreadPoolExecutor
 
 from console import Terminal
 from design import Design, Section
@@ -13,10 +12,9 @@ from rack import in_parallel
 from runbook import Administrator
 
 SECONDS = 3000
-HAND_OVER = re.compile(r"run this on (\S+):\n +(sh \S+ [\w.-]+)\n")
+HAND_OVER = re.compile(r"^ +on (\S+): (sh \S+)$", re.M)
 KEY = re.compile(r"this key, which is secret: (\S+)")
 STEP = re.compile(r"^== \S+ step (\d+) of (\d+)", re.M)
-OVERLAP = "Leave this one running"
 REBOOT = re.compile("reboots now|reboots? in a moment")
 KEY_QUESTION = re.compile(r"Type the key that [^:]*: *$")
 # The shell gives the script a process group of its own.
@@ -81,33 +79,29 @@ class Technician:
         self.unpack(page)
         on_each, after_reboot = page.steps[-2:]
         in_parallel(lambda node: self.run(node, on_each.lines[0]), self.rack.nodes)
+        self.use_key("new")
         self.follow(after_reboot.nodes[0], after_reboot.lines[0], "is built. Before")
         self.rack.note(f"the build took {len(self.typed)} typed commands; with seed {self.kills.seed}, next.sh was "
                        f"killed {len(self.kills.done)} times: {', '.join(self.kills.done)}")
 
     def follow(self, node: str, line: str, last_words: str) -> None:
-        running: dict[str, Future[None]] = {}
-        with ThreadPoolExecutor() as threads:
-            while True:
-                if node in running:
-                    running[node].result()
-                self.screens[node] = ""
-                running[node] = threads.submit(self.run, node, line)
-                while not running[node].done() and OVERLAP not in self.screen(node):
-                    time.sleep(1)
-                if running[node].done():
-                    running[node].result()
-                screen = self.screen(node)
-                if last_words in screen:
-                    return
-                if REBOOT.search(screen):
-                    in_parallel(lambda name: self.rack.consoles[name].wait_until_booted(), self.rack.nodes)
-                    continue
-                if not (hand_overs := HAND_OVER.findall(screen)):
-                    raise Failure(f"on {node}, next.sh does not say how to go on:\n{screen[-2000:]}")
-                node, line = hand_overs[-1]
-                for key in KEY.findall(screen)[-1:]:
-                    self.administrator.answers.append((KEY_QUESTION, key.lower()))
+        while True:
+            self.screens[node] = ""
+            self.run(node, line)
+            screen = self.screen(node)
+            if last_words in screen:
+                return
+            if REBOOT.search(screen):
+                in_parallel(lambda name: self.rack.consoles[name].wait_until_booted(), self.rack.nodes)
+            elif hand_overs := HAND_OVER.findall(screen):
+                node, line = hand_overs[0]
+                self.use_key(KEY.findall(screen)[-1].lower())
+            else:
+                raise Failure(f"on {node}, next.sh does not say how to go on:\n{screen[-2000:]}")
+
+    def use_key(self, key: str) -> None:
+        answers = self.administrator.answers
+        answers[:] = [(KEY_QUESTION, key), *(answer for answer in answers if answer[0] != KEY_QUESTION)]
 
     def screen(self, node: str) -> str:
         terminal = self.administrator.terminals.get(node)

@@ -193,7 +193,7 @@ public final class ChangePlanner {
 	private void addSteps(NodeSetupSteps setup) throws IOException {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
-		CollectedSteps collected = new CollectedSteps(draft);
+		CollectedSteps collected = new CollectedSteps(draft, storage.supplies());
 		collected.addUpload();
 		membership.addLeave(forecast);
 		new NodeNaming(draft).addSteps();
@@ -230,6 +230,7 @@ public final class ChangePlanner {
 		new SiteWork(draft).addLogins();
 		membership.addForget(forecast);
 		addStorageAndResources(fencing);
+		collected.addLastStep();
 		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {
 			fencing.addCleanup();
 		}

@@ -11,6 +11,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.apply.storage.FirstSupplies;
 import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.PackingItem;
 import org.clusterwright.core.bundle.packing.PackingList;
@@ -21,24 +22,26 @@ import org.clusterwright.model.text.WordList;
 
 /** The steps that take packages, images and files from a collected folder to the nodes. */
 public final class CollectedSteps {
-	/** On a node, until they are installed. An interrupted apply goes on with what has arrived. */
-	static final String DIRECTORY = Scripts.STATE + "/collected";
+	static final String DIRECTORY = FirstSupplies.DIRECTORY;
 	private static final String HEADING = "supplies";
 	private static final String FROM = " --from " + DIRECTORY + "/packages";
 
 	private final Draft draft;
+	private final FirstSupplies first;
 	private final Map<String, List<PackingItem>> lacking = new LinkedHashMap<>();
 	private final Map<String, List<String>> files = new LinkedHashMap<>();
+	private boolean waitsForStorage;
 
-	CollectedSteps(Draft draft) {
+	CollectedSteps(Draft draft, FirstSupplies first) {
 		this.draft = draft;
+		this.first = first;
 	}
 
 	/** Asks a node which of the folder's images and files it does not have. */
 	public static String question(Design design, String node, CollectedItems collected) {
 		StringBuilder script = new StringBuilder();
 		for (PackingItem item : supplies(design, collected)) {
-			if (item.nodes().contains(node) && !isOnClusterStorage(item)) {
+			if (item.nodes().contains(node) && !FirstSupplies.isOnClusterStorage(item)) {
 				script.append((item.kind() == PackingItem.Kind.IMAGE ? "timeout 60 " + item.detail()
 						+ " image inspect -- " : "ls -d ") + ShellQuote.single(item.name()) + " > /dev/null 2>&1 || "
 						+ "printf '%s\\n' " + ShellQuote.single(item.file().orElseThrow()) + "\n");
@@ -50,10 +53,6 @@ public final class CollectedSteps {
 	private static List<PackingItem> supplies(Design design, CollectedItems collected) {
 		return PackingList.of(design.cluster(), design.plan()).items().stream()
 				.filter(item -> !collected.pathsOf(item).isEmpty()).toList();
-	}
-
-	private static boolean isOnClusterStorage(PackingItem item) {
-		return item.kind() != PackingItem.Kind.IMAGE && !item.detail().isEmpty();
 	}
 
 	/** The command of the package step. */
@@ -70,8 +69,10 @@ public final class CollectedSteps {
 		CollectedItems collected = draft.collected().get();
 		collected.links().forEach(link -> draft.warn(Character.toUpperCase(link.charAt(0)) + link.substring(1) + "."));
 		draft.nodes().forEach(node -> choose(collected, node));
-		supplies(draft.design(), collected).stream().filter(CollectedSteps::isOnClusterStorage).forEach(item -> draft
-				.note("Apply does not copy " + item.name() + ". Do that where " + item.detail() + " is mounted."));
+		supplies(draft.design(), collected).stream()
+				.filter(item -> FirstSupplies.isOnClusterStorage(item) && !first.takes(item))
+				.filter(_ -> draft.restoring().isEmpty()).forEach(item -> draft.note("Apply does not copy "
+						+ item.name() + ". Do that where " + item.detail() + " is mounted."));
 		if (files.isEmpty()) {
 			return;
 		}
@@ -104,6 +105,9 @@ public final class CollectedSteps {
 			if (answer.contains(item.file().orElseThrow())) {
 				lacking.computeIfAbsent(node, _ -> new ArrayList<>()).add(item);
 				paths.addAll(collected.pathsOf(item));
+			} else if (first.takes(item)) {
+				paths.addAll(collected.pathsOf(item));
+				waitsForStorage = true;
 			}
 		}
 		if (!paths.isEmpty()) {
@@ -130,8 +134,21 @@ public final class CollectedSteps {
 			lacking.forEach((node, items) -> items.forEach(item -> step.show(item.kind().label() + " on " + node, "",
 					item.name())));
 			step.run(Risk.SERVICES.unchecked("adding images and files"), List.copyOf(lacking.keySet()),
-					"sh supply.sh --from " + DIRECTORY + " --keep-modes");
+					FirstSupplies.COMMAND);
 		}
+		if (!waitsForStorage) {
+			addDeletion();
+		}
+	}
+
+	/** Once the new file systems have their files. */
+	void addLastStep() {
+		if (waitsForStorage) {
+			addDeletion();
+		}
+	}
+
+	private void addDeletion() {
 		if (!files.isEmpty()) {
 			draft.step(StepKind.PACKAGES, "Delete the nodes' copies of the collected files")
 					.run(Risk.NONE, List.copyOf(files.keySet()), "rm -rf " + DIRECTORY);

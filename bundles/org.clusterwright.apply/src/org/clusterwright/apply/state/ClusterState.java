@@ -157,14 +157,19 @@ public record ClusterState(List<SurveyedNode> nodes, Map<String, String> unreach
 
 	/** Whether an apply or a bundle has left a design on a node. */
 	public boolean knowsDesign() {
-		return nodes.stream().anyMatch(node -> !node.section("design").isBlank());
+		return nodes.stream().anyMatch(ClusterState::hasDesign);
+	}
+
+	/** The bundle of a node that is being set up does not tell what the cluster has had. */
+	private static boolean hasDesign(SurveyedNode node) {
+		return !node.section("design").isBlank() && !node.hasMark(StaleMarks.NEW);
 	}
 
 	/** The text of the design that was last applied to its end, or that the nodes were built from. */
 	public Optional<String> appliedDesign() throws Refusal {
 		Optional<JournalEntry> last = lastEntry();
 		for (SurveyedNode node : Stream.concat(speaker().stream(), nodes.stream()).toList()) {
-			if (JournalEntry.parse(node.section("entry")).equals(last) && !node.section("design").isBlank()) {
+			if (JournalEntry.parse(node.section("entry")).equals(last) && hasDesign(node)) {
 				return Optional.of(node.section("design"));
 			}
 		}

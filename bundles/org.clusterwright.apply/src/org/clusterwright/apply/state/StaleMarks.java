@@ -11,6 +11,7 @@ import org.clusterwright.status.readers.CrmMon;
  * the running cluster refutes is not seen by any planner, and the next run removes it.
  */
 public final class StaleMarks {
+	public static final String NEW = "new";
 	public static final String STANDBY = "standby";
 	public static final String OUT = "out";
 	public static final String MAINTENANCE = "maintenance";

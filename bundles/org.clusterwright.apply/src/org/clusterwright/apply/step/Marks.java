@@ -12,7 +12,7 @@ import org.clusterwright.apply.state.StaleMarks;
 /** Notes on a node that an apply has begun something there which the next one must finish or undo. */
 public final class Marks {
 	/** The node is being set up, and has not joined yet. */
-	public static final String NEW = "new";
+	public static final String NEW = StaleMarks.NEW;
 	/** Apply has put the node in standby; an operator has not. */
 	public static final String STANDBY = StaleMarks.STANDBY;
 	/** Apply has stopped the cluster on this node alone. */

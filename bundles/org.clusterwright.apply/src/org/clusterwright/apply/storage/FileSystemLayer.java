@@ -139,7 +139,10 @@ final class FileSystemLayer {
 				nodes.stream().filter(_ -> mounts).limit(1).toList(), node -> {
 					String only = site.runbook().paths(node, point + "/").stream().map(path -> " --only " + quote(path))
 							.collect(Collectors.joining());
-					return only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only);
+					List<String> commands = new ArrayList<>(
+							only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only));
+					commands.addAll(site.supplies().commands(List.of(point)));
+					return commands;
 				});
 		if (mounts && !atBoot) {
 			String device = volume.device().value();

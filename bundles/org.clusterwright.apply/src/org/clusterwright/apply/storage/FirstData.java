@@ -163,6 +163,7 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		List<String> commands = new ArrayList<>();
 		accesses.stream().flatMap(access -> access.take().stream()).distinct().forEach(commands::add);
 		disks.forEach(disk -> commands.addAll(contents(service, disk, disk != outer, copies || disk != outer)));
+		commands.addAll(site.supplies().commands(disks.stream().map(FirstData::point).toList()));
 		disks.reversed().forEach(disk -> commands.addAll(unmount(disk)));
 		accesses.stream().flatMap(access -> access.giveBack().stream()).distinct().forEach(commands::add);
 		String title = title(service, disks);

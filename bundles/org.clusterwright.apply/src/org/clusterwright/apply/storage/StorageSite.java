@@ -46,6 +46,7 @@ final class StorageSite {
 	private final ManagedStorage managed;
 	private final ManagedStorage wanted;
 	private final StorageChanges changes;
+	private final FirstSupplies supplies = new FirstSupplies();
 	private final BlankSpace blank = new BlankSpace(this);
 	private final List<DrbdMove> moves = new ArrayList<>();
 	private final List<DrbdRefill> refills = new ArrayList<>();
@@ -132,6 +133,10 @@ final class StorageSite {
 		return new StorageCondition("nobody else uses " + device, users(device), (node, storage) -> Optional
 				.of(device + " is now mounted on " + node.name() + ", or managed by Pacemaker. Plan again.")
 				.filter(_ -> storage.isInCib(device) || storage.isMountedByAnother(device)));
+	}
+
+	FirstSupplies supplies() {
+		return supplies;
 	}
 
 	BlankSpace blank() {

@@ -119,6 +119,7 @@ public final class StorageSteps {
 			draft.refuse(RefusalCode.STORAGE, "DRBD's files change, which cannot be judged with --skip storage.");
 		}
 		site.filter(this::isKnown).ifPresent(known -> {
+			known.supplies().offer(draft);
 			plan(known);
 			known.changes().refusals().forEach(why -> draft.refuse(RefusalCode.STORAGE, why));
 			known.changes().notes().forEach(draft::note);
@@ -215,6 +216,10 @@ public final class StorageSteps {
 						+ "restart it through the cluster or use virsh blockresize, and grow its own file systems.");
 			}
 		}
+	}
+
+	public FirstSupplies supplies() {
+		return site.map(StorageSite::supplies).orElseGet(FirstSupplies::new);
 	}
 
 	/** Before a new node joins, and while the cluster still runs. */

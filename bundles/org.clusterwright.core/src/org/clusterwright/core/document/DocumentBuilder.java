@@ -24,12 +24,6 @@ public final class DocumentBuilder {
 	private static final Pattern ITEM = Pattern.compile("\\n- ");
 
 	private final List<Block> blocks = new ArrayList<>();
-	private final SiteScript script = new SiteScript(blocks::size);
-
-	/** What a bundle's next.sh makes of this document. */
-	public SiteScript script() {
-		return script;
-	}
 
 	public DocumentBuilder chapter(String title) {
 		return add(new Heading(1, title));

@@ -8,9 +8,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.partitions.PartitionSteps;
@@ -52,7 +49,7 @@ public final class Disks {
 	public static void write(RunbookCluster site, DocumentBuilder out, boolean transcripts) {
 		Disks disks = new Disks(site, out, transcripts);
 		if (!disks.layouts.isEmpty()) {
-			out.script().as(Role.LOCAL, disks::write);
+			disks.write();
 		}
 	}
 
@@ -81,17 +78,8 @@ public final class Disks {
 			layout.arrays().forEach(a -> array(layout, a, nodes));
 		});
 		StorageLayout common = site.cluster().partitions().common();
-		common.disks().stream().filter(d -> d.isPlanned() && d.shared().value()).forEach(d -> sharedDisk(common, d));
-		out.script().skip(this::reread);
-	}
-
-	private void sharedDisk(StorageLayout layout, PlannedDisk disk) {
-		String step = Procedure.partition(disk.name());
-		List<String> nodes = RunbookCluster.nodeNames(site.withStep(step));
-		out.script().skip(() -> disk(layout, disk, site.nodes(), step));
-		for (String node : nodes) {
-			out.script().add(SiteStep.run(Order.ORDERED, List.of(node), "sh " + ShellWords.quote("steps/" + step)));
-		}
+		common.disks().stream().filter(d -> d.isPlanned() && d.shared().value()).forEach(d -> disk(common, d, site.nodes(), Procedure.partition(d.name())));
+		reread();
 	}
 
 	/** The disk as the administrator can recognize it, in rich text. */

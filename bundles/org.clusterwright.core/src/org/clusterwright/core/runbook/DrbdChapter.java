@@ -7,8 +7,6 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.connections.ReplicationNetworks;
@@ -40,9 +38,8 @@ public final class DrbdChapter {
 		DrbdChapter chapter = new DrbdChapter(site, out);
 		out.chapter("DRBD");
 		chapter.undeclaredVolumes();
-		out.script().skip(chapter::configuration);
-		out.script().instead(chapter::metadata,
-				SiteStep.run(Order.LOCAL, RunbookCluster.nodeNames(chapter.nodes()), CREATE_METADATA));
+		chapter.configuration();
+		chapter.metadata();
 	}
 
 	private List<ReplicatedResource> on(EffectiveNode node) {

@@ -2,9 +2,6 @@ package org.clusterwright.core.runbook;
 
 import java.util.List;
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 
 /** Where the test plan has its place: fencing and the network before there is data, the whole when it is finished. Then the hand-over. */
 public final class HandOver {
@@ -17,14 +14,6 @@ public final class HandOver {
 		if (!site.isTestable()) {
 			return;
 		}
-		out.script().instead(() -> writeFirstRound(site, out),
-				SiteStep.of(Kind.OFFER, Order.ORDERED, site.nodeNames().subList(0, 1), "").withText("Do the first "
-						+ "round of testplan.html now, before there is any data. A cluster whose fencing does not work "
-						+ "hangs at its first failure. The tests reboot this node; then run next.sh here again. Answer "
-						+ "yes once they have passed."));
-	}
-
-	private static void writeFirstRound(RunbookCluster site, DocumentBuilder out) {
 		out.chapter("Test fencing and the network");
 		out.text("Do this now, before there is any data. The first round of the test plan (`testplan.html` or `testplan.md` in the bundle) covers every node, fence method and switch, with commands, expected log messages and time limits.");
 		if (site.nodes().size() > 1) {

@@ -9,11 +9,6 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
@@ -49,19 +44,20 @@ public final class NetworkChapter {
 	private void write() {
 		out.chapter(TITLE);
 		out.warn(site.nodes().size() == 1 ? "You can lock yourself out here. Work at the console." : "You can lock yourself out here. Work at the consoles, one node at a time.");
-		SiteScript script = out.script();
-		script.skip(this::plan);
-		script.skip(ExternalNetworks.of(site).isEmpty() ? this::load : () -> ExternalNetworks.write(site, out));
-		if (!site.cluster().bonding().all().isEmpty()) {
-			script.instead(this::bonds, SiteStep.of(Kind.ASK, Order.LOCAL, site.nodeNames(),
-					"! grep -B1 'MII Status: down' /proc/net/bonding/*")
-					.withText("A link of a bond is down; see above. Check its cable and its switch."));
+		plan();
+		if (ExternalNetworks.of(site).isEmpty()) {
+			load();
+		} else {
+			ExternalNetworks.write(site, out);
 		}
-		script.as(Role.ORDERED, this::largePackets);
-		script.as(Role.LOCAL, this::hosts);
-		script.as(Role.LOCAL, this::firewall);
+		if (!site.cluster().bonding().all().isEmpty()) {
+			bonds();
+		}
+		largePackets();
+		hosts();
+		firewall();
 		if (site.cluster().networks().usesIpv6()) {
-			script.as(Role.ORDERED, this::ipv6);
+			ipv6();
 		}
 	}
 

@@ -24,7 +24,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		for (PostgresData database : all(site, out)) {
 			database.write();
 			if (database.isReplicated()) {
-				out.script().skip(database::rejoin);
+				database.rejoin();
 			}
 		}
 	}

@@ -198,6 +198,13 @@ public final class Replacement {
 		List<EffectiveVolumeGroup> local = site.cluster().volumes().groups().stream().filter(EffectiveVolumeGroup::local).toList();
 		boolean recreates = site.nodes().stream().anyMatch(n -> !recreate(n, local).isEmpty());
 		out.section(NODE);
+		if (site.nodes().size() > 1 && Collector.supports(site.cluster().stack().name())
+				&& site.cluster().unmanaged().isEmpty()) {
+			out.text("With a full export of today's design, the script does this. Install the system on the new "
+					+ "machine, and run `sh next.sh` there as on the first page. After the reboot, type the key that "
+					+ "`sh next.sh --pair` shows on a node that works. The first two points below still hold; the "
+					+ "others are for doing it by hand.");
+		}
 		List<String> steps = new ArrayList<>();
 		if (site.nodes().size() > 1) {
 			steps.add("Leave the dead machine " + (VirtualMachines.areAll(site) ? "off, and keep it from starting by itself" : "unplugged")

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
@@ -53,14 +52,12 @@ public final class ServiceData {
 
 	static void writeNow(RunbookCluster site, DocumentBuilder out) {
 		ServiceData data = new ServiceData(site, out);
-		out.script().skip(() -> {
-			data.create();
-			site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
-		});
+		data.create();
+		site.cluster().services().all().stream().filter(s -> !s.isVm()).forEach(data::write);
 		PostgresData.write(site, out);
 		PafSteps.databases(site.cluster()).forEach(database -> new PafData(site, database).write(out));
 		data.configuration();
-		out.script().skip(() -> new ProxiesAndTargets(site).write(out));
+		new ProxiesAndTargets(site).write(out);
 	}
 
 	private void begin() {
@@ -89,8 +86,7 @@ public final class ServiceData {
 				direct.stream().map(f -> List.of(RunbookCluster.code(f.device()), RunbookCluster.code(f.type()), RunbookCluster.code(f.mountPoint()))).toList());
 		out.text("These must be created first. The script checks that each device is blank and asks before it writes. Do not add these to `/etc/fstab`: " + site.manager() + " mounts them.");
 		startDrbd();
-		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.script().as(Role.ORDERED,
-				() -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS)));
+		site.withStep(Procedure.SERVICE_FILE_SYSTEMS).forEach(n -> out.run("Once, on " + RunbookCluster.code(n) + ":", "sh steps/" + Procedure.SERVICE_FILE_SYSTEMS));
 	}
 
 	/** The file systems that a service mounts, in that order, with the commands that the runbook has for them. */
@@ -156,10 +152,7 @@ public final class ServiceData {
 		}
 		out.run("For " + RichText.value(site.manual().id(site, service)) + ", on " + RunbookCluster.code(access.node()) + ":",
 				CommandChain.of(lines) + "\n" + (isCopied ? commands.checkMounted() : CommandChain.of(commands.checkAndFill())));
-		ScriptedMounts scripted = new ScriptedMounts(site, out.script());
-		scripted.begin(access.node(), new ServiceDisk(device, point, type, commands.all(), hasDatabase(service, point)),
-				lines, isCopied ? List.of() : commands.fill());
-		out.script().as(Role.BY_HAND, () -> new FileShares(site, service).ownership(out, point));
+		new FileShares(site, service).ownership(out, point);
 		List<String> after = new ArrayList<>(site.system().relabel(ShellWords.quote(point)));
 		after.add("umount " + ShellWords.quote(point));
 		after.addAll(access.giveBack());
@@ -173,9 +166,6 @@ public final class ServiceData {
 		boolean website = isWebsite(service, point);
 		out.run(database ? "The database is empty; restore a dump once the cluster runs it. Now release the file system:"
 				: programs(service).isEmpty() && new GuestStores(site).has(point) ? "The guests get their images later. Now release the file system:" : "Copy the service's files to " + RichText.value(website ? WEB + "/html" : point) + ", then:", CommandChain.of(after));
-		boolean takesFiles = !database && !(programs(service).isEmpty() && new GuestStores(site).has(point));
-		scripted.end(access.node(), point, !takesFiles ? "" : "If the service has files to begin with, copy them to "
-				+ (website ? WEB + "/html" : point) + " now, from another terminal. It is mounted here.", after);
 	}
 
 	private DiskCommands commands(EffectiveService service, String device, String point, String type) {

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.lvm.SoleUse;
@@ -152,22 +150,8 @@ public final class Storage {
 		for (EffectiveNode node : site.withStep(Procedure.FILE_SYSTEMS)) {
 			checkedStep(node, Procedure.FILE_SYSTEMS, "mkfs.");
 		}
-		out.script().skip(this::mount);
-		addScriptedMounts();
+		mount();
 		directories();
-	}
-
-	private void addScriptedMounts() {
-		List<EffectiveVolume> mounted = volumes.stream().filter(v -> v.mount().isPresent()).toList();
-		if (!mounted.isEmpty()) {
-			out.script().add(SiteStep.run(Order.LOCAL, RunbookCluster.nodeNames(site.withStep(Procedure.MOUNT_POINTS)),
-					"sh steps/" + Procedure.MOUNT_POINTS));
-		}
-		for (EffectiveVolume volume : mounted) {
-			EffectiveMount mount = volume.mount().orElseThrow();
-			new ScriptedMounts(site, out.script()).mountOver(mount.nodes(), volume.device().value(),
-					mount.point().value(), CommandChain.of("mkdir -p " + point(volume), mountCommand(volume)));
-		}
 	}
 
 	private void describe(EffectiveVolume volume, EffectiveGfs2 gfs2) {
@@ -221,11 +205,8 @@ public final class Storage {
 		String paths = Stream.concat(definitions.stream(), Stream.of(site.cluster().guests().provision().value())).map(ShellWords::quote).collect(Collectors.joining(" "));
 		EffectiveNode node = shared.get().mount().map(EffectiveMount::nodes).filter(n -> !n.isEmpty()).map(n -> n.get(0)).orElse(site.first());
 		String prepare = CommandChain.of("mountpoint " + point(shared.get()), makeGuestDirectories(site, shared.get()));
-		String install = "sh install.sh --live";
-		out.script().instead(() -> out.run(RunbookCluster.on(node),
-				CommandChain.of(prepare, "cd " + site.bundle(node), install) + "\nls -l " + paths),
-				SiteStep.run(Order.ORDERED, RunbookCluster.nodeNames(List.of(node)),
-						CommandChain.of(prepare, install + " --yes", "sh supply.sh")));
+		out.run(RunbookCluster.on(node),
+				CommandChain.of(prepare, "cd " + site.bundle(node), "sh install.sh --live") + "\nls -l " + paths);
 		out.text("Copy installation images to " + RunbookCluster.code(site.cluster().guests().files()) + ".");
 	}
 

@@ -26,6 +26,7 @@ import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.apply.step.Draft;
+import org.clusterwright.apply.step.Step;
 import org.clusterwright.core.bundle.export.CollectedFolder;
 import org.clusterwright.core.bundle.packing.CollectedItems;
 import org.clusterwright.core.bundle.packing.PackingList;
@@ -90,6 +91,25 @@ class CollectedStepsTest {
 		}
 		site.run("n1", "rpm -q libevent; [ -x /etc/systemd/system/till.service ]; [ ! -e " + COPIES + " ]");
 		assertEquals(List.of(), plan(site, design, design).steps());
+	}
+
+	@Test
+	void aFileForANewFileSystemIsCopiedWhileThatIsMounted() throws IOException {
+		String text = RecordedCluster.TEXT.replace("start ip 192.168.10.50/24 {", "start systemd nginx\n"
+				+ "start ip 192.168.10.50/24 {").replace("    silence {", "raw /etc/nginx/conf.d/a.conf at file '''\n"
+				+ "server { listen 443 ssl; ssl_certificate /srv/nfs/a.pem; ssl_certificate_key /srv/nfs/a.pem; }\n"
+				+ "'''\nsilence {");
+		Design design = SimulatedCluster.design(text);
+		Files.writeString(Files.createDirectories(root.resolve("kit/supplied/srv/nfs")).resolve("a.pem"), "key");
+		Design other = SimulatedCluster.design(LivePlanTest.DESIGN.replace("debian12", "debian13")
+				.replace("node one", "node x").replace("node two", "node y"));
+		PrivateSite site = new PrivateSite(root, design, "node1", "node2", "x", "y");
+		List<Step> steps = Refusals.accepted(plan(site, other, design)).steps();
+		List<String> titles = steps.stream().map(Step::title).toList();
+		int filling = titles.indexOf("Put the first data of files on /srv/nfs");
+		assertTrue(steps.get(filling).actions().toString().matches("(?s).*mount .*supply.sh --from.*umount.*"));
+		assertEquals("Copy the collected files to the nodes", titles.getFirst());
+		assertTrue(titles.indexOf("Delete the nodes' copies of the collected files") > filling, titles::toString);
 	}
 
 	@Test

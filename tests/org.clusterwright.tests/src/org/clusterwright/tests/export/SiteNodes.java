@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -44,8 +42,6 @@ import org.junit.jupiter.api.Assumptions;
 final class SiteNodes {
 	static final String YES = "yes\n".repeat(20);
 	private static final String NODE = "node %s id %2$s { nic eno1  bmc 192.0.2.10%2$s  method bmc { call bmc } }\n";
-	private static final Pattern HAND_OVER = Pattern.compile("run this on (\\S+):\n +sh \\S+ (\\S+)\n");
-	private static final Pattern KEY = Pattern.compile("which is secret: (\\S+)");
 	private static final String ENTER = """
 			for top in etc var root; do mount --bind "$HOME/$1/$top" "/$top" || exit; done
 			mount --bind "$HOME/$1/boot" /proc/sys/kernel/random/boot_id && hostname "$1" || exit
@@ -97,13 +93,19 @@ final class SiteNodes {
 		Exports.write(request);
 		EffectiveCluster cluster = Stacks.effective(request.design().root().orElseThrow());
 		NextScript script = new NextScript();
-		script.addBuild(steps, names,
+		script.addBuild(steps,
 				new PackingText(cluster, Shipment.empty(cluster, new PackingList(List.of())), BundleFormat.DIRECTORY));
 		for (String name : names) {
 			BundleEntry list = script.entries(name).getLast();
 			Files.write(Path.of(bundle(name), list.path()), ((BundleEntry.Content.Bytes) list.content()).bytes());
 			shell("sed -i 's|.*  next/build$|" + list.sha256() + "  next/build|' " + bundle(name) + "/SHA256SUMS");
 		}
+	}
+
+	/** Puts a program on the PATH that is like that of {@link #exportChange}. */
+	void installProgram() throws IOException {
+		shell("echo 0 > exit");
+		standIn("clusterwright", PROGRAM);
 	}
 
 	/**
@@ -166,31 +168,17 @@ final class SiteNodes {
 		return run(node, "sh " + bundle(node) + "/next.sh " + arguments, input);
 	}
 
-	/** Does what the script says, until it has the last word. After a kill, it types the same again. */
-	String follow(String first, String arguments, String lastWords) throws IOException {
-		String node = first;
-		String typed = arguments;
-		String key = "";
-		for (int runs = 0; runs < 200; runs++) {
-			Tool.Result result = next(node, typed, "yes\n" + key + YES);
-			Optional<MatchResult> handOver = HAND_OVER.matcher(result.output()).results().reduce((_, last) -> last);
-			key = KEY.matcher(result.output()).results().map(found -> found.group(1) + "\n").findAny().orElse(key);
-			if (result.output().contains(lastWords)) {
-				return result.assertOk().output();
-			} else if (result.output().contains("reboots now")) {
+	/** Runs the script until it has done all its own steps. After a kill or a reboot, it types the same again. */
+	Tool.Result install(String node) throws IOException {
+		for (int runs = 0; runs < 50; runs++) {
+			Tool.Result result = next(node, "", YES);
+			if (result.output().contains("reboots now")) {
 				reboot(node);
 			} else if (!result.output().contains("killed here")) {
-				assertTrue(handOver.isPresent() && result.exit() % 3 == 0, result.output());
-				node = handOver.get().group(1);
-				typed = handOver.get().group(2);
+				return result;
 			}
 		}
 		throw new AssertionError("it does not end");
-	}
-
-	static String code(Tool.Result result) {
-		return HAND_OVER.matcher(result.output()).results().map(found -> found.group(2)).findAny()
-				.orElseThrow(() -> new AssertionError(result.output()));
 	}
 
 	/** The lines that steps have added to $HOME/log. */

@@ -37,12 +37,13 @@ import org.clusterwright.core.diagram.StorageScene;
 import org.clusterwright.core.diagram.SvgPicture;
 import org.clusterwright.core.diagram.TextFigure;
 import org.clusterwright.core.document.Document;
-import org.clusterwright.core.document.ScriptedDocument;
 import org.clusterwright.core.output.plan.ManagedFiles;
 import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.core.output.plan.ParallelTask;
 import org.clusterwright.core.probes.ReadinessScript;
+import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
+import org.clusterwright.core.runbook.pacemaker.NodeInstallation;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
@@ -134,12 +135,12 @@ final class BundleContents {
 	}
 
 	private void addBuild(PackingText packing) {
-		ScriptedDocument runbook = Manuals.runbook(request.plan(), packing);
-		document("runbook", packing.withSealedSecrets(runbook.document()));
+		RunbookCluster site = Manuals.site(request.plan(), packing);
+		document("runbook", packing.withSealedSecrets(Runbook.of(site)));
 		next.dependOn(request.plan());
 		next.dependOn(collected.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
-		if (cluster.unmanaged().isEmpty()) {
-			next.addBuild(runbook.steps(), RunbookCluster.nodeNames(cluster.nodes()), packing);
+		if (cluster.unmanaged().isEmpty() && NextScript.isFor(cluster)) {
+			next.addBuild(NodeInstallation.of(site), packing);
 		}
 	}
 

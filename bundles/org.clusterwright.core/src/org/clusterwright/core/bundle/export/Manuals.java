@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.document.Document;
-import org.clusterwright.core.document.ScriptedDocument;
 import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.core.runbook.Manual;
 import org.clusterwright.core.runbook.PlannedTest;
@@ -28,9 +27,9 @@ public final class Manuals {
 	}
 
 	/** For what the bundles carry. */
-	static ScriptedDocument runbook(Plan plan, PackingText packing) {
+	static RunbookCluster site(Plan plan, PackingText packing) {
 		Manual manual = new ShippedManual(site(packing.cluster(), plan).manual(), Optional.of(packing.shipment()));
-		return Runbook.scripted(new RunbookCluster(packing.cluster(), plan, packing.format(), manual));
+		return new RunbookCluster(packing.cluster(), plan, packing.format(), manual);
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {

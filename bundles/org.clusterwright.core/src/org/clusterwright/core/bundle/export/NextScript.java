@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.text.ShellQuote;
 
 /** What a bundle's next.sh reads: the steps of the build, the nodes' addresses, and the text that lists a change. */
 public final class NextScript {
@@ -26,24 +28,19 @@ public final class NextScript {
 	private static final int ID_LENGTH = 12;
 
 	private final List<BundleEntry> texts = new ArrayList<>();
-	/** All that decides what the steps do. Nodes whose bundles differ in it do not accept each other's codes. */
+	/** All that decides what the steps do. A bundle that differs in it begins its build anew. */
 	private final StringBuilder identity = new StringBuilder();
 	private List<SiteStep> steps = List.of();
-	private List<Turns.Turn> turns = List.of();
 	private String id = "";
 
 	static boolean isFor(EffectiveCluster cluster) {
 		return cluster.stack().name().family() == StackFamily.PACEMAKER && cluster.stack().name().hasSystem();
 	}
 
-	/** @param nodes the first of them begins */
-	public void addBuild(List<SiteStep> written, List<String> nodes, PackingText packing) {
-		if (!written.isEmpty()) {
-			steps = written.stream().map(step -> step.withEachCommand(packing::withSealedSecrets)).toList();
-			turns = Turns.of(steps, nodes);
-			identity.append(nodes);
-			steps.forEach(step -> identity.append(step.kind()).append(step.order()).append(step.commands()));
-		}
+	public void addBuild(List<SiteStep> written, PackingText packing) {
+		steps = written.stream().map(step -> new SiteStep(step.kind(), step.nodes(), step.title(),
+				packing.withSealedSecrets(step.commands()), step.text())).toList();
+		steps.forEach(step -> identity.append(step.kind()).append(step.nodes()).append(step.commands()));
 	}
 
 	void addChange(Document procedure) {
@@ -100,8 +97,24 @@ public final class NextScript {
 		}
 		List<BundleEntry> entries = new ArrayList<>(texts);
 		if (!steps.isEmpty()) {
-			entries.add(BundleEntry.of("next/build", BundleContents.FILE, StepList.of(steps, turns, node, id)));
+			entries.add(BundleEntry.of("next/build", BundleContents.FILE, stepList(node)));
 		}
 		return entries;
+	}
+
+	/** A node's steps, as calls of the functions in next.sh. */
+	private String stepList(String node) {
+		List<SiteStep> own = steps.stream().filter(step -> step.nodes().contains(node)).toList();
+		StringBuilder text = new StringBuilder("# shellcheck shell=sh disable=SC2016,SC2034\n# The steps of " + node
+				+ ", which next.sh reads.\nid=" + id + " count=" + own.size() + "\nsteps() {\n");
+		for (int i = 0; i < own.size(); i++) {
+			SiteStep step = own.get(i);
+			text.append(step.kind().name().toLowerCase(Locale.ROOT) + "_step " + (i + 1));
+			for (String argument : List.of(step.title(), step.text(), step.commands())) {
+				text.append(' ').append(ShellQuote.single(argument));
+			}
+			text.append('\n');
+		}
+		return text + ":\n}\n";
 	}
 }

@@ -10,16 +10,11 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.NodeSections;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.SharedDisks;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.formats.Procedure;
@@ -28,7 +23,6 @@ import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.formats.setup.PackageStep;
 import org.clusterwright.model.config.CibView;
 import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.sbd.SbdVariable;
 import org.clusterwright.model.stack.pacemaker.CibTree;
@@ -43,8 +37,7 @@ import org.clusterwright.model.stack.pacemaker.SbdSettings;
 /** From an installed operating system to a cluster that has quorum and fencing, but no services yet. */
 record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux system) {
 	static final String COROSYNC = "/etc/corosync/corosync.conf";
-	static final String START_ALL = "pcs cluster start --all --wait";
-	private static final String START = START_ALL + " && corosync-cfgtool -s && corosync-quorumtool -s";
+	private static final String START = "pcs cluster start --all --wait && corosync-cfgtool -s && corosync-quorumtool -s";
 	private static final String ROOT_PASSWORD = "If sshd refuses root's password, set `PermitRootLogin yes` in "
 			+ "`/etc/ssh/sshd_config` there and reload sshd, until this is done.";
 
@@ -104,19 +97,12 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 	void nodes() {
 		NodeSections sections = new NodeSections(site, out);
 		out.chapter(Headings.NODE_SETUP);
-		out.script().as(Role.LOCAL, () -> {
-			system.prepare(site, out);
-			sections.bootServices();
-			out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets these.");
-			sections.verifySteps();
-		});
-		ScriptedBuildSteps scripted = new ScriptedBuildSteps(site, out.script());
-		out.script().skip(this::buildSteps);
-		scripted.add(BuildStep.Phase.MODULES, Order.LOCAL);
-		scripted.add(BuildStep.Phase.SYSTEM, Order.LOCAL);
-		new ScriptedMounts(site, out.script()).askAboutHiddenFiles();
+		system.prepare(site, out);
+		sections.bootServices();
+		out.text(RunbookCluster.script(Procedure.BOOT_SERVICES) + " sets these.");
+		sections.verifySteps();
+		buildSteps();
 		authentication();
-		logins();
 		if (site.nodes().size() > 1) {
 			out.note("The next steps log in to the other nodes as root, and sshd refuses root's password by default. "
 					+ "Either forward your SSH agent, or set `PermitRootLogin yes` until the end of this chapter.");
@@ -125,7 +111,7 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 			sections.ssh();
 			out.note(ROOT_PASSWORD);
 		}
-		keys(sections);
+		sections.keys();
 		QuorumDevice.of(site.cluster()).flatMap(QuorumDevice::host).ifPresent(this::qnetd);
 		SharedDisks.write(site, out);
 		if (Sbd.isUsed(site.cluster())) {
@@ -134,7 +120,6 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 		if (site.cluster().fencing().uses("fence_kdump")) {
 			kdump();
 		}
-		scripted.addForServices();
 	}
 
 	private void buildSteps() {
@@ -148,41 +133,12 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 	}
 
 	private void authentication() {
-		List<String> all = site.nodeNames();
 		out.section("Authenticate pcs");
-		out.script().instead(() -> {
-			out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same "
-					+ "password everywhere. Both commands prompt for it.");
-			out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
-			out.run("Then, on " + site.all() + ":", "pcs host auth " + hosts() + " -u hacluster");
-			out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
-		}, SiteStep.of(Kind.PAIR, Order.LOCAL, all, "").withTitle("Pair the nodes"),
-				SiteStep.run(Order.LOCAL, all, "systemctl start pcsd\nset_pcs_password"),
-				SiteStep.keep("pcsd", all, "systemctl start pcsd"),
-				SiteStep.run(Order.ORDERED, all, "log_in_to_pcsd " + hosts()));
-	}
-
-	/** Later changes need them, since the program makes those. */
-	private void logins() {
-		List<String> all = site.nodeNames();
-		String title = "Pair the nodes";
-		out.script().add(SiteStep.run(Order.LOCAL, all, "allow_derived_login").withTitle(title)
-				.withText("This adds a key to root's authorized_keys. \"next.sh --unpair\" removes it."));
-		out.script().add(SiteStep.of(Kind.ASK, Order.ORDERED, all.subList(0, 1), "logins_work").withTitle(title)
-				.withText("Root cannot log in to every node with a key; see above. Check that sshd runs there, and "
-						+ "that PermitRootLogin is not \"no\". The build does not need that, but later changes do, "
-						+ "unless you have an account with sudo."));
-	}
-
-	/** A key that a machine outside the cluster reads too may exist already, so a person has to see to it. */
-	private void keys(NodeSections sections) {
-		List<KeyFile> keys = site.cluster().keyFiles();
-		if (keys.isEmpty() || keys.stream().anyMatch(KeyFile::outside)) {
-			sections.keys();
-			return;
-		}
-		out.script().instead(sections::keys, SiteStep.run(Order.LOCAL, site.nodeNames(), lines(keys.stream()
-				.map(key -> "write_key " + quote(key.path().value()) + " " + key.bytes()).toList())));
+		out.text("`pcs` controls the nodes through `pcsd`, as the user `hacluster`. Give that user the same "
+				+ "password everywhere. Both commands prompt for it.");
+		out.run(site.onAll(), "systemctl start pcsd\npasswd hacluster");
+		out.run("Then, on " + site.all() + ":", "pcs host auth " + hosts() + " -u hacluster");
+		out.expect("", lines(site.nodes().stream().map(n -> n.uname().value() + ": Authorized").toList()));
 	}
 
 	private void sbd() {
@@ -248,18 +204,9 @@ record ClusterBuild(RunbookCluster site, DocumentBuilder out, SystemdLinux syste
 
 	void start() {
 		out.chapter("Start the cluster for the first time");
-		List<String> all = site.nodeNames();
-		List<String> first = all.subList(0, 1);
-		out.script().instead(this::checkCorosync, SiteStep.of(Kind.COMPARE, Order.LOCAL, all, "sha256sum " + shared())
-				.withText("These files must be the same on all nodes. Copy the right ones."),
-				SiteStep.run(Order.LOCAL, all, "corosync -t"));
-		out.script().instead(this::startCluster, SiteStep.run(Order.ORDERED, first, START),
-				SiteStep.keep("cluster", all, site.commands().start()));
-		out.script().instead(this::loadFencing,
-				SiteStep.run(Order.ORDERED, first, "sh steps/" + Procedure.LOAD_CIB + " fencing"),
-				SiteStep.of(Kind.ASK, Order.ORDERED, first, "crm_resource --wait && cluster_is_well")
-						.withText("Every node must be online, and every fence device started; see above. If the "
-								+ "design is wrong, stop here, correct it, and run next.sh from its new bundles."));
+		checkCorosync();
+		startCluster();
+		loadFencing();
 	}
 
 	private String shared() {

@@ -34,9 +34,10 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 		out.run(site.onAll(), "sh next.sh");
 		out.run("After the reboot, on " + RunbookCluster.code(site.first()) + ":",
 				"sh " + site.bundle(site.first()) + "/next.sh");
-		out.text("**4. Do what it says,** until it says that the cluster is built."
-				+ (site.nodes().size() == 1 ? "" : " It shows the command to type on the next node, and once a key."));
-		out.items(List.of("It asks before it writes to a disk, and stops for what only a person can do.",
+		out.text("**4. Do what it says,** until it says that the cluster is built." + (site.nodes().size() == 1 ? ""
+				: " Answer `new` there, and type the key that it shows on each other node. The last one builds the "
+						+ "cluster."));
+		out.items(List.of("It shows its plan before it writes to a disk, and stops for what only a person can do.",
 				"After an error, an interruption or a reboot, run it again. It goes on where it was.",
 				"An error names the section of this runbook that explains the step. From "
 						+ Headings.link(Software.TITLE) + " on, the chapters have the same steps for doing by hand."));

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteScript.Role;
 import org.clusterwright.core.runbook.BundleChapter;
 import org.clusterwright.core.runbook.ClusterCommands;
 import org.clusterwright.core.runbook.Disks;
@@ -27,11 +26,9 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
-import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Locking;
-import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.model.stack.pacemaker.Sbd;
 import org.clusterwright.model.stack.pacemaker.Totem;
@@ -77,7 +74,7 @@ public final class PacemakerManual implements Manual {
 		Replacement.write(site, out, beforeRejoining(site));
 		Overview.write(site, out, facts(site), dependencies(site));
 		HardwareSetup.write(site, out);
-		out.script().as(Role.BY_HAND, () -> build(site, out, resources));
+		build(site, out, resources);
 		HandOver.secondRound(out);
 		if (site.nodes().size() > 1) {
 			drill(out);
@@ -89,13 +86,8 @@ public final class PacemakerManual implements Manual {
 
 	private void build(RunbookCluster site, DocumentBuilder out, Resources resources) {
 		ClusterBuild build = new ClusterBuild(site, out, system);
-		out.script().skip(() -> {
-			build.software();
-			BundleChapter.write(site, out);
-		});
-		boolean renamesInInitramfs = Distribution.of(site.cluster().stack().name()).family() == PackageFamily.DEBIAN
-				&& !NetworkOwner.isAllExternal(site.cluster().design());
-		new ScriptedBuildSteps(site, out.script()).addUntilReboot(renamesInInitramfs);
+		build.software();
+		BundleChapter.write(site, out);
 		NetworkChapter.write(site, out);
 		build.nodes();
 		build.start();

@@ -11,14 +11,10 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
-import org.clusterwright.core.document.SiteStep;
-import org.clusterwright.core.document.SiteStep.Kind;
-import org.clusterwright.core.document.SiteStep.Order;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.Placement;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.ServiceData;
 import org.clusterwright.core.runbook.SwitchoverSteps;
 import org.clusterwright.formats.Procedure;
@@ -34,21 +30,11 @@ record ResourcesChapter(RunbookCluster site, DocumentBuilder out, Resources reso
 		if (site.hasStep(Procedure.STORAGE_RELEASE)) {
 			out.section("Stop what was started by hand");
 			out.text("From now on Pacemaker starts the storage. Do not add its file systems to `/etc/fstab`.");
-			List<EffectiveNode> nodes = site.withStep(Procedure.STORAGE_RELEASE);
-			String release = "sh steps/" + Procedure.STORAGE_RELEASE;
-			out.script().instead(() -> out.run(site.on(nodes), release), SiteStep
-					.run(Order.ORDERED, RunbookCluster.nodeNames(nodes), release).withState(ScriptedMounts.STORAGE));
+			out.run(site.on(site.withStep(Procedure.STORAGE_RELEASE)), "sh steps/" + Procedure.STORAGE_RELEASE);
 		}
-		List<String> first = site.nodeNames().subList(0, 1);
-		out.script().instead(this::load,
-				SiteStep.of(Kind.ASK, Order.LOCAL, site.nodeNames(), ready())
-						.withText("A resource is not ready on this node; see above. It would fail to start here."),
-				SiteStep.run(Order.ORDERED, first, ClusterBuild.START_ALL + "\nbegin_loading\nhas_services || sh steps/"
-						+ Procedure.LOAD_CIB),
-				SiteStep.of(Kind.ASK, Order.ORDERED, first, "crm_resource --wait && cluster_is_well")
-						.withText("Not everything runs; see above, and \"" + Headings.SERVICE + "\" in the runbook."));
+		load();
 		resources.services().stream().filter(s -> Placement.nodes(site, s).size() > 1 && !Placement.followsStore(site, s))
-				.findFirst().ifPresent(service -> out.script().skip(() -> move(service)));
+				.findFirst().ifPresent(this::move);
 	}
 
 	private String ready() {

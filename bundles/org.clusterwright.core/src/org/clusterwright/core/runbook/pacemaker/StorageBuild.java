@@ -3,11 +3,8 @@ package org.clusterwright.core.runbook.pacemaker;
 import java.util.List;
 
 import org.clusterwright.core.document.DocumentBuilder;
-import org.clusterwright.core.document.SiteScript.Role;
-import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.runbook.DrbdChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.runbook.ScriptedMounts;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.core.runbook.Storage;
 import org.clusterwright.formats.Procedure;
@@ -20,18 +17,13 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 		if (site.hasStep(Procedure.LVM_BACKING)) {
 			out.chapter("Backing volumes for DRBD");
 			out.text("Each node has its own copy of these logical volumes.");
-			out.script().as(Role.LOCAL, () -> script(Procedure.LVM_BACKING));
+			script(Procedure.LVM_BACKING);
 		}
 		if (site.hasDrbd()) {
 			DrbdChapter.begin(site, out);
-			List<String> nodes = RunbookCluster.nodeNames(Software.drbdNodes(site));
-			String start = "modprobe drbd\n" + site.commands().startDrbd();
-			// An interrupted start may have left a resource unconnected, which the step's script would refuse.
-			out.script().instead(this::firstStart,
-					SiteStep.run(SiteStep.Order.TOGETHER, nodes, start + "\nsh steps/" + Procedure.DRBD_FIRST_START),
-					SiteStep.keep(ScriptedMounts.STORAGE, nodes, start));
+			firstStart();
 		}
-		out.script().as(Role.ORDERED, this::volumes);
+		volumes();
 	}
 
 	private void volumes() {
@@ -49,7 +41,7 @@ record StorageBuild(RunbookCluster site, DocumentBuilder out) {
 			storage.plan();
 			script(Procedure.LVM_CREATE);
 			script(Procedure.LVM_ACTIVATE);
-			out.script().skip(storage::check);
+			storage.check();
 		}
 		if (storage.hasFileSystems()) {
 			storage.fileSystems();

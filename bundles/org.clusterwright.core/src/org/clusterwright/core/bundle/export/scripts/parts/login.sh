@@ -12,7 +12,7 @@ print_private_key() {
 	say "-----BEGIN EC PRIVATE KEY-----"
 	{
 		printf '\060\061\002\001\001\004\040'
-		derive "$login/key" ssh 32 | as_bytes
+		derive "$login/key" ssh
 		printf '\240\012\006\010\052\206\110\316\075\003\001\007'
 	} | base64 -w 64
 	say "-----END EC PRIVATE KEY-----"
@@ -35,10 +35,6 @@ allow_login() { # the short key
 	(umask 077 && say "$(sources) ${public% } clusterwright-next@$cluster" >> $authorized) || return
 	! command -v restorecon > /dev/null || restorecon -R "${authorized%/*}"
 	sync $authorized "$login/id.new" && mv -f "$login/id.new" "$login/id"
-}
-# For the build, whose own key also gives the cluster's keys, and is not kept.
-allow_derived_login() {
-	has key && allow_login "$(with_check login "$(derive "$progress/key" login 26 | pick "$key_letters")")"
 }
 
 # Leaves the host's key in the file. A stranger can accept our login, but cannot know the short key.
@@ -85,36 +81,32 @@ find_nodes() { # directory, the command that is to run
 		  StrictHostKeyChecking yes
 	END
 }
-logins_work() (
-	is_paired && make_scratch && find_nodes "$scratch" none && [ -z "$strangers" ] || exit
-	say "Root can log in to every node."
-)
 
 ask_login_key() { # whether an empty answer draws one
 	show "This lets root on the other nodes log in here, with a key in $authorized."
-	ask_key login "Type the key that \"$program --pair\" shows on another node${1:+, or \"new\" on the first}: " "$1"
+	ask_key "Type the key that \"$program --pair\" shows on another node${1:+, or \"new\" on the first}: " "$1"
 	allow_login "$key" || die "the login cannot be set up; see above"
 }
 pair_node() {
 	is_paired || ask_login_key draws
 	say "$node is paired. On each other node, run:$newline    sh $program --pair"
-	say "It will ask for this key, which is secret: $(grouped "$login/key")"
+	show_key
 }
+show_key() { say "It will ask for this key, which is secret: $(grouped "$login/key")"; }
 unpair_node() {
 	revoke_login && rm -f "$login/key" "$login/id" || die "cannot end the login; see above"
 	say "The other nodes can no longer log in to $node with the shared key."
 }
 
+# A build has installed the cluster's files. This tells a plan that the node is new all the same.
+mark_as_new() {
+	mkdir -p "$apply_state/marks" || die "cannot write to $apply_state"
+	record "$apply_state/marks/new" ""
+}
 join_node() {
 	! has_services || die "this node's cluster has its services, so the node is not new. Nothing was changed"
 	ask_login_key ""
-	# A build may have installed the cluster's files. This tells a plan that the node is new all the same.
-	mkdir -p "$apply_state/marks" || die "cannot write to $apply_state"
-	record "$apply_state/marks/new" ""
+	mark_as_new
 	say "$node is ready to be set up. Run this from the same export on a node of the running cluster:"
 	say "    sh $cluster-site/$program apply"
-}
-show_how_to_join() {
-	show "If the cluster has run before, and a node was reinstalled, run \"sh $program --pair\" on a node that works, \
-and \"sh $program --join\" on the reinstalled one."
 }

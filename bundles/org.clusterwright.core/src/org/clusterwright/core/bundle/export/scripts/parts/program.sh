@@ -2,7 +2,7 @@
 # ---------------------------------------------------------------- the command line that travels beside the bundles
 commands='status why logs plan apply drift history rollback operate support backup restore'
 apply_state=/var/lib/clusterwright-apply
-scratch='' unsealed=''
+scratch='' unsealed='' building=''
 # The program's cache for a quick start would take a node's processor for a minute.
 export CLUSTERWRIGHT_ARCHIVE=off
 
@@ -129,7 +129,9 @@ run_program() { # command, its arguments
 	# A report is written beside the design.
 	[ "$verb ${1-}" != "operate drill" ] || has_option -o "$@" || set -- "$@" -o "$here"
 	case $verb in plan | apply)
-		if earlier=$(listed "$here/SHA256SUMS" 'back/[^/]*\.cluster(\.gpg)?'); then
+		if [ -n "$building" ]; then
+			:
+		elif earlier=$(listed "$here/SHA256SUMS" 'back/[^/]*\.cluster(\.gpg)?'); then
 			open_file "$here/$earlier" earlier.cluster
 			set -- "$@" --since "$opened"
 		elif [ -f "$here/change.md" ]; then

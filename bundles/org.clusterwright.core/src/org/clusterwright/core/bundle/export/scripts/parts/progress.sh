@@ -43,17 +43,16 @@ stop() {
 	for line; do show "$line"; done
 	exit 3
 }
-stop_here() { stop "Stopped. To go on from here, run:" "    $(command_for "$node")"; }
-# Sets $answer to one of the words.
-await_answer() { # question, words
-	while printf '%s ' "$1"; do
+stop_here() { stop "Stopped. To go on from here, run:" "    $(call "$program")"; }
+await_yes() {
+	while printf 'Type yes to go on, or no to stop: '; do
 		read -r answer || answer=no
-		answer=$(say "$answer" | tr '[:upper:]' '[:lower:]' | tr -d '[:space:]')
-		case " $2 " in *" $answer "*) return ;; esac
-		case $answer in n | no) stop_here ;; esac
+		case $(say "$answer" | tr '[:upper:]' '[:lower:]' | tr -d '[:space:]') in
+		yes) return ;;
+		n | no) stop_here ;;
+		esac
 	done
 }
-await_yes() { await_answer "Type yes to go on, or no to stop:" yes; }
 
 # Stops at the first command that fails. The shell's own -e would go on after a failure before "&&". Never call
 # this as a condition: there the shell ignores a "set -e" among the commands.
@@ -82,7 +81,7 @@ is_due() { # number, title, what it does
 		[ -z "$3" ] || say "$3" | sed 's/^/        /'
 		return 1
 	fi
-	! has finished && ! has "$1.done"
+	! has "$1.done"
 }
 announce() { # number, title, text
 	step=$1 title=$2
@@ -94,7 +93,7 @@ perform() { # commands
 	[ $? != 0 ] || return 0
 	say "${newline}This has failed:$newline$(say "$1" | sed 's/^/    /')" >&2
 	show "\"$title\" in $guide explains the step. Remove the cause, and then run:" >&2
-	say "    $(command_for "$node")" >&2
+	say "    $(call "$program")" >&2
 	exit 1
 }
 # What a step has written must be on the disks before the step counts as done.
@@ -107,7 +106,6 @@ complete_step() {
 run_step() { # number, title, text, commands
 	is_due "$1" "$2" "$4" || return 0
 	announce "$@"
-	mark "$1.begun"
 	perform "$4"
 	complete_step
 }
@@ -118,20 +116,15 @@ reboot_step() { # number, title, text, commands before the reboot
 	if has "$1.rebooting" && ! is_of_this_boot "$1.rebooting"; then complete_step; return; fi
 	announce "$@"
 	await_yes
-	mark "$1.begun"
 	perform "$4"
 	sync
 	mark "$1.rebooting"
-	say "${newline}$node reboots now. Then log in, and run:$newline    $(command_for "$node")"
+	say "${newline}$node reboots now. Then log in, and run:$newline    $(call "$program")"
 	perform reboot
 	exit 3
 }
 
-# An answer goes stale, so it counts only once the step that depends on it has begun.
-ask_step() { # number, title, text, the test that makes it needless, the number of the step that depends on it
-	if [ -z "$listing" ] && [ "$5" != "$1" ] && ! has "$5.begun" && ! has "$5.done"; then
-		rm -f "$progress/$1.done"
-	fi
+ask_step() { # number, title, text, the test that makes it needless
 	is_due "$1" "$2" "${4:+unless: $4$newline}ask: $3" || return 0
 	announce "$1" "$2" ""
 	run_lines "${4:-false}"
@@ -140,21 +133,4 @@ ask_step() { # number, title, text, the test that makes it needless, the number 
 		await_yes
 	fi
 	complete_step
-}
-
-offer_step() { # number, title, text, commands
-	is_due "$1" "$2" "ask: $3${4:+$newline$4}" || return 0
-	announce "$@"
-	await_answer "Type yes, later to go on without it, or no to stop:" "yes later"
-	if [ "$answer" = yes ]; then perform "$4"; else say "$2" >> "$progress/later"; fi
-	complete_step
-}
-
-keep_step() { # number, title, the number of the step that ends what it brings about, commands
-	[ -z "$listing" ] && ! has finished && ! has "$3.begun" && ! is_of_this_boot "$1.kept" || return 0
-	step=$1 title=$2
-	! has "$1.kept" || announce "$1" "$2" \
-		"$node has rebooted, so this is done again. If another node has rebooted too, run $program there now."
-	perform "$4"
-	mark "$1.kept"
 }
