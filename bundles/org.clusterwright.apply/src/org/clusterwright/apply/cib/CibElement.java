@@ -224,6 +224,13 @@ public final class CibElement {
 		return tag.equals("primitive") && get("class").equals("stonith");
 	}
 
+	/** The IDs of a CIB's primitives, but for fencing and the lock manager, which a build loads before all storage. */
+	public List<String> services() {
+		return configuration().all("primitive")
+				.filter(resource -> !resource.isFenceDevice() && !resource.get("type").matches("controld|lvmlockd"))
+				.map(CibElement::id).toList();
+	}
+
 	/** Of an nvpair. */
 	public PairPlace place() {
 		CibElement holder = parent.parent;

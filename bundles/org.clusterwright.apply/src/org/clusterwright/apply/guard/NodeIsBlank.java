@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.state.SurveyedNode;
@@ -49,15 +48,9 @@ public record NodeIsBlank(String node, boolean isBuild) implements Precondition 
 			return Optional.of("it runs corosync or Pacemaker");
 		}
 		List<String> resources = own.cib().value().or(own.storedCib()::value).stream()
-				.flatMap(cib -> services(cib).stream()).filter(id -> isBuild || isSample || runsHere(own, id)).toList();
+				.flatMap(cib -> cib.services().stream())
+				.filter(id -> isBuild || isSample || runsHere(own, id)).toList();
 		return resources.isEmpty() ? Optional.empty() : Optional.of("its Pacemaker has " + WordList.of(resources));
-	}
-
-	/** The primitives but for fencing and the lock manager, which a build loads before it has any storage. */
-	public static List<String> services(CibElement cib) {
-		return cib.configuration().all("primitive")
-				.filter(resource -> !resource.isFenceDevice() && !resource.get("type").matches("controld|lvmlockd"))
-				.map(CibElement::id).toList();
 	}
 
 	private static boolean runsHere(SurveyedNode own, String resource) {

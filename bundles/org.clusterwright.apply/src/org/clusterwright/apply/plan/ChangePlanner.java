@@ -207,6 +207,7 @@ public final class ChangePlanner {
 		List<FileChange> restarting = new ArrayList<>(addHosts(hosts));
 		files.addPlainFiles();
 		files.addRenewal();
+		collected.addUploadForStorage();
 		// The members find a new node by their new /etc/hosts, and their new firewall lets it in.
 		boolean admitsNodes = !draft.isBuild() && !draft.newNodes().isEmpty();
 		FirewallSteps firewall = new FirewallSteps(draft);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.Design;
@@ -30,7 +31,7 @@ public final class CollectedSteps {
 	private final FirstSupplies first;
 	private final Map<String, List<PackingItem>> lacking = new LinkedHashMap<>();
 	private final Map<String, List<String>> files = new LinkedHashMap<>();
-	private boolean waitsForStorage;
+	private final Map<String, List<String>> forStorage = new LinkedHashMap<>();
 
 	CollectedSteps(Draft draft, FirstSupplies first) {
 		this.draft = draft;
@@ -105,9 +106,6 @@ public final class CollectedSteps {
 			if (answer.contains(item.file().orElseThrow())) {
 				lacking.computeIfAbsent(node, _ -> new ArrayList<>()).add(item);
 				paths.addAll(collected.pathsOf(item));
-			} else if (first.takes(item)) {
-				paths.addAll(collected.pathsOf(item));
-				waitsForStorage = true;
 			}
 		}
 		if (!paths.isEmpty()) {
@@ -136,22 +134,32 @@ public final class CollectedSteps {
 			step.run(Risk.SERVICES.unchecked("adding images and files"), List.copyOf(lacking.keySet()),
 					FirstSupplies.COMMAND);
 		}
-		if (!waitsForStorage) {
-			addDeletion();
-		}
+		addDeletion(files.keySet(), "the collected files");
+	}
+
+	/** After all other uploads, each of which deletes what it does not bring. */
+	void addUploadForStorage() {
+		draft.collected().ifPresent(collected -> {
+			for (PackingItem item : supplies(draft.design(), collected).stream().filter(first::takes).toList()) {
+				item.nodes().stream().filter(draft.nodes()::contains).forEach(node -> forStorage
+						.computeIfAbsent(node, _ -> new ArrayList<>()).addAll(collected.pathsOf(item)));
+			}
+			if (!forStorage.isEmpty()) {
+				draft.step(StepKind.PACKAGES, "Copy the files for the new storage to the nodes")
+						.add(new CollectedUpload(collected, forStorage));
+			}
+		});
 	}
 
 	/** Once the new file systems have their files. */
 	void addLastStep() {
-		if (waitsForStorage) {
-			addDeletion();
-		}
+		addDeletion(forStorage.keySet(), "the files for the new storage");
 	}
 
-	private void addDeletion() {
-		if (!files.isEmpty()) {
-			draft.step(StepKind.PACKAGES, "Delete the nodes' copies of the collected files")
-					.run(Risk.NONE, List.copyOf(files.keySet()), "rm -rf " + DIRECTORY);
+	private void addDeletion(Set<String> nodes, String what) {
+		if (!nodes.isEmpty()) {
+			draft.step(StepKind.PACKAGES, "Delete the nodes' copies of " + what)
+					.run(Risk.NONE, List.copyOf(nodes), "rm -rf " + DIRECTORY);
 		}
 	}
 }

@@ -60,7 +60,7 @@ public final class MembershipSteps {
 		boolean isAdding = draft.state().hasMark(Marks.MAINTENANCE) || draft.state().hasMark(Marks.STOPPED);
 		replaced = draft.newNodes().stream().filter(name -> known.containsValue(uname(name))
 				&& !(draft.node(name).hasMark(Marks.NEW) && (isAdding || draft.previous()
-						.filter(old -> old.node(name).isPresent()).isEmpty()))).toList();
+						.filter(old -> old.node(name).isEmpty()).isPresent()))).toList();
 		joining = draft.newNodes().stream().filter(name -> !draft.isBuild() && !replaced.contains(name)).toList();
 		leaving.putAll(known);
 		live.configuration().section("nodes").children("node").filter(node -> !node.get("type").equals("remote"))

@@ -7,7 +7,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import org.clusterwright.apply.guard.NodeIsBlank;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Scripts;
@@ -65,7 +64,7 @@ public record RestoreSteps(Draft draft) {
 
 	void check() {
 		if (draft.restoring().isEmpty()) {
-			boolean hasServices = draft.state().cib().filter(cib -> !NodeIsBlank.services(cib).isEmpty()).isPresent();
+			boolean hasServices = draft.state().cib().filter(cib -> !cib.services().isEmpty()).isPresent();
 			if (!marked().isEmpty() && !hasServices) {
 				draft.refuse(RefusalCode.NOT_READY, "A restore has not finished; run it again. "
 						+ "To build the cluster without the backup, and with new storage where disks are blank, delete "

@@ -33,6 +33,10 @@ public final class StaleMarks {
 				.filter(one -> one.isOnline() && !one.isInStandby() && !one.isLeaving() && !one.isRemote())
 				.map(CrmMon.Node::id).toList();
 		return switch (mark) {
+			// A person has finished the build or the replacement by hand.
+			case NEW -> isRefuted(OUT, node, report) && node.monitor().filter(ClusterMonitor::hasQuorum).isPresent()
+					&& !node.runsSampleCluster()
+					&& node.cib().ifKnown().filter(cib -> !cib.services().isEmpty()).isPresent();
 			case STOPPED -> !report.stopsAllResources() && !working.isEmpty();
 			case HELD -> !report.stopsAllResources();
 			case MAINTENANCE -> !report.isInMaintenance();

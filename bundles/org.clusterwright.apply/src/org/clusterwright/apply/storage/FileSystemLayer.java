@@ -139,11 +139,11 @@ final class FileSystemLayer {
 				nodes.stream().filter(_ -> mounts).limit(1).toList(), node -> {
 					String only = site.runbook().paths(node, point + "/").stream().map(path -> " --only " + quote(path))
 							.collect(Collectors.joining());
-					List<String> commands = new ArrayList<>(
-							only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only));
-					commands.addAll(site.supplies().commands(List.of(point)));
-					return commands;
+					return only.isEmpty() ? List.of() : List.of("sh install.sh --live --yes" + only);
 				});
+		site.changes().add("Put the collected files on " + point, Kind.PLAIN, mount.point().origin(),
+				nodes.stream().filter(_ -> mounts).limit(volume.gfs2().isPresent() ? 1 : nodes.size()).toList(),
+				_ -> site.supplies().commands(List.of(point)));
 		if (mounts && !atBoot) {
 			String device = volume.device().value();
 			work.requires(site.deviceIsUnused(device)).first(Marks.set(names(nodes), NodeStorage.mountMark(device)));

@@ -33,11 +33,11 @@ public final class FirstSupplies {
 		return item.kind() != PackingItem.Kind.IMAGE && !item.detail().isEmpty();
 	}
 
-	/** For a step that has just mounted these. None if nothing belongs there. */
+	/** For a step that has just mounted these. A node that needs none of the files has not got any. */
 	List<String> commands(List<String> points) {
 		List<String> wanted = points.stream().filter(offered::contains).toList();
 		taken.addAll(wanted);
-		return wanted.isEmpty() ? List.of() : List.of(COMMAND);
+		return wanted.isEmpty() ? List.of() : List.of("[ ! -d " + DIRECTORY + " ] || " + COMMAND);
 	}
 
 	/** Whether a step of the plan copies it. */

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.effective.Effective;
@@ -39,6 +40,26 @@ public final class NetworkChapter {
 
 	public static void write(RunbookCluster site, DocumentBuilder out) {
 		new NetworkChapter(site, out).write();
+	}
+
+	/** This chapter's tests of cables and switches, as a bundle's next.sh makes them after the reboot. */
+	public static List<SiteStep> checks(RunbookCluster site) {
+		List<SiteStep> checks = new ArrayList<>();
+		if (!site.cluster().bonding().all().isEmpty()) {
+			checks.add(new SiteStep(SiteStep.Kind.ASK, site.nodeNames(), "Check the bonds",
+					"! grep -B1 'MII Status: down' /proc/net/bonding/*",
+					"A link of a bond is down; see above. Check its cable and its switch."));
+		}
+		String lost = "A node does not answer; see above. If it has yet to reboot, stop here, and go on afterward. ";
+		if (!largePings(site).isEmpty()) {
+			checks.add(new SiteStep(SiteStep.Kind.ASK, site.nodeNames().subList(0, 1), "Check jumbo frames",
+					RunbookCluster.lines(largePings(site)), lost + "Otherwise check the switch's MTU."));
+		}
+		if (!ipv6Pings(site).isEmpty()) {
+			checks.add(new SiteStep(SiteStep.Kind.ASK, site.nodeNames(), "IPv6", RunbookCluster.lines(ipv6Pings(site)),
+					lost + "Otherwise check the addresses and the switch."));
+		}
+		return checks;
 	}
 
 	private void write() {
@@ -130,11 +151,15 @@ public final class NetworkChapter {
 		return site.cluster().networks().all().stream().filter(n -> site.cluster().networks().mtu(n).filter(m -> m.value() > ETHERNET_MTU).isPresent()).toList();
 	}
 
-	private void largePackets() {
+	private static List<String> largePings(RunbookCluster site) {
 		Networks networks = site.cluster().networks();
-		List<String> pings = jumbo(site).stream().filter(n -> networks.address(site.first(), n, IpVersion.V4).isPresent())
+		return jumbo(site).stream().filter(n -> networks.address(site.first(), n, IpVersion.V4).isPresent())
 				.flatMap(n -> site.nodes().stream().skip(1).flatMap(to -> networks.address(to, n, IpVersion.V4).stream())
 						.map(address -> "ping -c 3 -M do -s " + (networks.mtu(n).orElseThrow().value() - PING_HEADERS) + " " + address.value())).toList();
+	}
+
+	private void largePackets() {
+		List<String> pings = largePings(site);
 		if (!pings.isEmpty()) {
 			out.section("Check jumbo frames");
 			out.text("A switch with a smaller MTU passes ordinary pings but drops large packets.");
@@ -210,11 +235,18 @@ public final class NetworkChapter {
 			out.table(List.of("For", "Protocol", "Ports", "From"), openings.stream().map(this::row).toList());
 			out.run(site.onAll(), rules.get().load());
 		}
-		Networks networks = site.cluster().networks();
 		List<String> lines = new ArrayList<>(List.of("ip -6 addr"));
-		networks.all().forEach(n -> site.nodes().forEach(to -> networks.address(to, n, IpVersion.V6).ifPresent(a -> lines.add("ping6 -c 3 " + a.value()))));
+		lines.addAll(ipv6Pings(site));
 		out.run(site.onAll(), RunbookCluster.lines(lines));
 		out.check(site.boxes(), "no address is `tentative` or `dadfailed`, and every node answers");
+	}
+
+	private static List<String> ipv6Pings(RunbookCluster site) {
+		Networks networks = site.cluster().networks();
+		List<String> pings = new ArrayList<>();
+		networks.all().forEach(network -> site.nodes().forEach(to -> networks.address(to, network, IpVersion.V6)
+				.ifPresent(address -> pings.add("ping6 -c 3 " + address.value()))));
+		return pings;
 	}
 
 	private List<String> row(Opening o) {

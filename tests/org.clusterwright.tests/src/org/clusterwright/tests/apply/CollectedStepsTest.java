@@ -108,8 +108,8 @@ class CollectedStepsTest {
 		List<String> titles = steps.stream().map(Step::title).toList();
 		int filling = titles.indexOf("Put the first data of files on /srv/nfs");
 		assertTrue(steps.get(filling).actions().toString().matches("(?s).*mount .*supply.sh --from.*umount.*"));
-		assertEquals("Copy the collected files to the nodes", titles.getFirst());
-		assertTrue(titles.indexOf("Delete the nodes' copies of the collected files") > filling, titles::toString);
+		assertTrue(titles.subList(0, filling).contains("Copy the files for the new storage to the nodes"));
+		assertTrue(titles.indexOf("Delete the nodes' copies of the files for the new storage") > filling);
 	}
 
 	@Test

@@ -227,6 +227,25 @@ class RestoreTest {
 	}
 
 	@Test
+	void aNodeThatRunsTheServicesIsNotNewWhateverItsMarkSays() throws IOException {
+		NODES.forEach(node -> built.answer(node, "marks", "new\n"));
+		assertEquals(List.of(), titles(built.plan(DESIGN).plan()));
+		assertEquals(List.of(), take().gaps());
+	}
+
+	@Test
+	void aReinstalledNodeWithItsFilesReplacesTheOldOneAlsoWithoutAHistory() throws IOException {
+		built.stopFirstNode();
+		built.sections("node1").put("status of stored-cib", "222\n");
+		built.answer("node1", "marks", "new\n");
+		NODES.forEach(node -> List.of("entry", "design")
+				.forEach(heading -> built.sections(node).putAll(Map.of(heading, "", "status of " + heading, "222\n"))));
+		ChangePlan plan = built.planOrRefusal(DESIGN, SecretSource.NONE).plan();
+		assertFalse(plan.isOutage());
+		assertTrue(plan.steps().toString().contains("takes the place of the old one"), plan.obstacles()::toString);
+	}
+
+	@Test
 	void aServiceThatWasDisabledStaysSo() throws IOException {
 		built.editAll("cib", "(<group id=\"files\">)", "$1<meta_attributes id=\"m\">"
 				+ "<nvpair id=\"r\" name=\"target-role\" value=\"Stopped\"/></meta_attributes>");

@@ -205,7 +205,7 @@ class NextScriptTest {
 		for (int run = 0; run < 2; run++) {
 			assertSays(3, "n1 reboots now", site.next("n1", "", YES));
 		}
-		site.shell("[ ! -e n1/" + NEW + " ]");
+		site.shell("test -f n1/" + NEW);
 		site.install("n1");
 		assertEquals(List.of("end n1"), site.log());
 	}

@@ -46,7 +46,9 @@ class NodeInstallationTest {
 			return;
 		}
 		List<SiteStep> steps = NodeInstallation.of(site);
-		assertEquals(Kind.REBOOT, steps.getLast().kind());
+		List<SiteStep> late = steps.stream().dropWhile(step -> step.kind() != Kind.REBOOT).skip(1).toList();
+		assertTrue(late.stream().allMatch(step -> step.kind() == Kind.ASK));
+		assertEquals(!design.cluster().bonding().all().isEmpty(), late.toString().contains("/proc/net/bonding"));
 		for (BuildStep step : BuildSteps.of(design.cluster()).all()) {
 			boolean isEarly = step.phase().compareTo(BuildStep.Phase.BEFORE_REBOOT) <= 0;
 			if (step.handling() == BuildStep.Handling.RUN && !step.commands().isEmpty()) {

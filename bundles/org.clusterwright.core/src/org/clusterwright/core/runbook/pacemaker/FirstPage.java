@@ -38,7 +38,7 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 				: " Answer `new` there, and type the key that it shows on each other node. The last one builds the "
 						+ "cluster."));
 		out.items(List.of("It shows its plan before it writes to a disk, and stops for what only a person can do.",
-				"After an error, an interruption or a reboot, run it again. It goes on where it was.",
+				"After an error, an interruption or a reboot, run it again. It goes on, or says what to do first.",
 				"An error names the section of this runbook that explains the step. From "
 						+ Headings.link(Software.TITLE) + " on, the chapters have the same steps for doing by hand."));
 		out.text("**5. Test the cluster** before you rely on it: " + Headings.link(HandOver.TITLE) + ".");

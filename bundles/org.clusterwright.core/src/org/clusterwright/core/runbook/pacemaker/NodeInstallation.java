@@ -6,6 +6,7 @@ import java.util.List;
 import org.clusterwright.core.bundle.packing.Shipment;
 import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.document.SiteStep.Kind;
+import org.clusterwright.core.runbook.NetworkChapter;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.setup.BuildStep;
@@ -19,8 +20,8 @@ import org.clusterwright.model.stack.pacemaker.PackageFamily;
 import org.clusterwright.model.text.ShellQuote;
 
 /**
- * What a bundle's next.sh does itself in a build: all from a freshly installed system to its reboot. No node needs
- * another one for that. Afterward they can reach each other, and apply does the rest.
+ * What a bundle's next.sh does itself in a build: all from a freshly installed system to its reboot, and the tests of
+ * its network. The nodes can then reach each other, and apply does the rest.
  */
 public final class NodeInstallation {
 	private final RunbookCluster site;
@@ -34,6 +35,7 @@ public final class NodeInstallation {
 		NodeInstallation installation = new NodeInstallation(site);
 		installation.addPackages();
 		installation.addFiles();
+		installation.steps.addAll(NetworkChapter.checks(site));
 		return List.copyOf(installation.steps);
 	}
 

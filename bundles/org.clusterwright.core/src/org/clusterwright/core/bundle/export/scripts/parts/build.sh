@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2015,SC2034,SC2154
-# ---------------------------------------------------------------- a build, which the program takes over after the reboot
+# ---------------------------------------------------------------- a build, which the program finishes
 read_list() {
 	[ -f "$here/next/build" ] ||
 		die "this bundle lacks parts of a build; delete \"manages\" in the design, and export again"
@@ -36,15 +36,22 @@ install_node() {
 		# Since the last run, somebody may have finished the work in another way, and gone further.
 		refuse_if_built
 	fi
+	# Apply may start on another node before this one is run again, and must then know it for new.
+	if ! has marked && (find_program) 2> /dev/null; then
+		mark_as_new
+		mark marked
+	fi
 	trap 'say ""; warn "interrupted. To go on, run: $(call "$program")"; exit 3' HUP INT TERM
 	# As a condition, this would make the shell ignore a step's "set -e".
 	(cd "$here" && steps)
 	ended=$?
 	[ $ended = 0 ] || exit $ended
 	! has installed || return 0
-	(find_program) || stop "$node is installed, and the rest of the build needs the program. Or go on by hand, from \
+	if ! has marked; then
+		(find_program)
+		stop "$node is installed, and the rest of the build needs the program. Or go on by hand, from \
 \"Prepare the nodes\" in $guide."
-	mark_as_new
+	fi
 	mark installed
 }
 
@@ -67,7 +74,8 @@ await_other_nodes() {
 		say "    on $name: sh $(typed "$path")"
 	done
 	show_key
-	stop "The last of them builds the cluster. If one has another key, run \"sh $program --unpair\" there first."
+	stop "The last of them builds the cluster. On a node whose cluster runs already, add --pair, and then come back \
+here. If a node has another key, run it with --unpair there first."
 }
 
 make_build() { # options for apply

@@ -72,14 +72,17 @@ find_nodes() { # directory, the command that is to run
 		printf 'Host %s\n  HostName %s\n  HostKeyAlias %s\n' "$name" "${found:-${addresses%% *}}" "$name" >> "$1/config"
 	done < "$here/next/nodes"
 	cat >> "$1/config" <<- END
-		Host *
+		Host $(cut -d ' ' -f 1 "$here/next/nodes" | xargs)
 		  User root
 		  IdentityFile $login/id
 		  IdentitiesOnly yes
 		  PreferredAuthentications publickey
 		  UserKnownHostsFile $1/known_hosts
 		  StrictHostKeyChecking yes
+		Host * $(sed 's/ .*//; s/^/!/' "$here/next/nodes" | xargs)
 	END
+	# A quorum device's host is reached as root would reach it.
+	[ ! -f /root/.ssh/config ] || say "  Include /root/.ssh/config" >> "$1/config"
 }
 
 ask_login_key() { # whether an empty answer draws one
