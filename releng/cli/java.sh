@@ -20,7 +20,7 @@ cli_tune() {
   # The young generation would grow with the machine's memory, and a large design fills it with what is dropped at once.
   [ "$1" != generate ] || cli_flags="$cli_flags -Xmn64m"
   # These drop one predicted state, draft or document after another.
-  case $1 in plan|apply|rollback|runbook|export|import) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
+  case $1 in plan|apply|rollback|restore|runbook|export|import) cli_flags="$cli_flags -Xmn40m -XX:MarkSweepDeadRatio=0 -Dclusterwright.smallHeap=true" ;; esac
 }
 
 # cli_run VERB ARG...   replaces the shell with the command line.
