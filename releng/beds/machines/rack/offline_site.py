@@ -70,8 +70,6 @@ class Office:
         output = self.folder / file.stem
         export = java_command(MAIN, "export", file, *earlier, "-o", output, "--packages", collected, "--with-secrets",
                               "--secrets", "values", "--passphrase-file", "passphrase", "--sign", "key")
-        # This builds the command line that the export carries, unless that is up to date.
-        run(ROOT / "clusterwright", "version")
         carrying = {"CLUSTERWRIGHT_HOME": str(ROOT / ".build/cli/home")}
         said = subprocess.run(export, cwd=self.folder, text=True, capture_output=True, env=os.environ | carrying)
         # The nodes have gpg from their build.
