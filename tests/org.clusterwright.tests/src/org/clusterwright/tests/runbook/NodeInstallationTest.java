@@ -16,7 +16,6 @@ import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.document.SiteStep.Kind;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.runbook.pacemaker.NodeInstallation;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildSteps;
 import org.clusterwright.tests.Designs;
@@ -45,7 +44,7 @@ class NodeInstallationTest {
 		if (!design.software().hasCib()) {
 			return;
 		}
-		List<SiteStep> steps = NodeInstallation.of(site);
+		List<SiteStep> steps = Manuals.installation(site);
 		List<SiteStep> late = steps.stream().dropWhile(step -> step.kind() != Kind.REBOOT).skip(1).toList();
 		assertTrue(late.stream().allMatch(step -> step.kind() == Kind.ASK));
 		assertEquals(!design.cluster().bonding().all().isEmpty(), late.toString().contains("/proc/net/bonding"));

@@ -43,7 +43,6 @@ import org.clusterwright.core.output.plan.ParallelTask;
 import org.clusterwright.core.probes.ReadinessScript;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
-import org.clusterwright.core.runbook.pacemaker.NodeInstallation;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
@@ -140,7 +139,7 @@ final class BundleContents {
 		next.dependOn(request.plan());
 		next.dependOn(collected.stream().filter(entry -> entry.path().startsWith("supplied/")).toList());
 		if (cluster.unmanaged().isEmpty() && NextScript.isFor(cluster)) {
-			next.addBuild(NodeInstallation.of(site), packing);
+			next.addBuild(Manuals.installation(site), packing);
 		}
 	}
 

@@ -6,12 +6,14 @@ import java.util.Optional;
 import org.clusterwright.core.bundle.BundleFormat;
 import org.clusterwright.core.bundle.packing.PackingText;
 import org.clusterwright.core.document.Document;
+import org.clusterwright.core.document.SiteStep;
 import org.clusterwright.core.output.plan.Plan;
 import org.clusterwright.core.runbook.Manual;
 import org.clusterwright.core.runbook.PlannedTest;
 import org.clusterwright.core.runbook.Runbook;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.TestPlan;
+import org.clusterwright.core.runbook.pacemaker.NodeInstallation;
 import org.clusterwright.core.runbook.pacemaker.PacemakerManual;
 import org.clusterwright.core.runbook.rhcs3.Rhcs3Manual;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -30,6 +32,11 @@ public final class Manuals {
 	static RunbookCluster site(Plan plan, PackingText packing) {
 		Manual manual = new ShippedManual(site(packing.cluster(), plan).manual(), Optional.of(packing.shipment()));
 		return new RunbookCluster(packing.cluster(), plan, packing.format(), manual);
+	}
+
+	/** The steps that a bundle's next.sh takes itself. Only the Pacemaker stacks have one. */
+	public static List<SiteStep> installation(RunbookCluster site) {
+		return NodeInstallation.of(site);
 	}
 
 	public static Document testPlan(EffectiveCluster cluster, Plan plan) {
