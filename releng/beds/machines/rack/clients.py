@@ -220,6 +220,11 @@ class Redis(Workload):
     server = "redis-server"
     transparent = False
 
+    def configure(self, cluster: Cluster) -> None:
+        for node in cluster.rack.nodes:
+            cluster.rack.consoles[node].run("echo 'bind *' >> /etc/redis/redis.conf")
+            cluster.rack.consoles[node].run("echo 'protected-mode no' >> /etc/redis/redis.conf")
+
     def prepare(self, cluster: Cluster) -> None:
         settings = {"bind": "*", "protected-mode": "no", "appendfsync": "always", "appendonly": "yes"}
         lines = "".join(f"{key} {value}\n" for key, value in settings.items())

@@ -130,7 +130,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
             applier.converge(arguments.design, rack.design, folder)
         elif {"site", "restore"} & set(arguments.scenarios):
             technician = Technician(administrator, arguments.kills)
-            technician.build()
+            technician.build(lambda: workload.configure(cluster))
             if len(technician.typed) > MOST_TYPED_COMMANDS:
                 raise Failure(f"the build took {len(technician.typed)} typed commands")
         else:

@@ -4,6 +4,7 @@ import random
 import re
 import threading
 import time
+from collections.abc import Callable
 
 from console import Terminal
 from design import Design, Section
@@ -72,13 +73,14 @@ class Technician:
             self.administrator.type(node, line)
         in_parallel(work, self.rack.nodes)
 
-    def build(self) -> None:
-        """By the runbook's first page alone."""
+    def build(self, configure: Callable[[], None]) -> None:
+        """By the runbook's first page alone. The servers are configured once their packages are there."""
         page = self.rack.design.runbook[0]
         self.carry(self.rack.design)
         self.unpack(page)
         on_each, after_reboot = page.steps[-2:]
         in_parallel(lambda node: self.run(node, on_each.lines[0]), self.rack.nodes)
+        configure()
         self.use_key("new")
         self.follow(after_reboot.nodes[0], after_reboot.lines[0], "is built. Before")
         self.rack.note(f"the build took {len(self.typed)} typed commands; with seed {self.kills.seed}, next.sh was "

@@ -108,6 +108,9 @@ class Workload:
     def repair(self, console: Console) -> None:
         """What the runbook asks for on a failed node, before it joins again."""
 
+    def configure(self, cluster: Cluster) -> None:
+        """What the server needs before its first start, or apply finds that it serves nobody."""
+
     def prepare(self, cluster: Cluster) -> None:
         """What the runbook leaves to the service's owner. It is done once, before the snapshot."""
 
@@ -153,6 +156,10 @@ class Several(Workload):
     def repair(self, console: Console) -> None:
         for part in self.parts.values():
             part.repair(console)
+
+    def configure(self, cluster: Cluster) -> None:
+        for part in self.parts.values():
+            part.configure(cluster)
 
     def prepare(self, cluster: Cluster) -> None:
         for part in self.parts.values():

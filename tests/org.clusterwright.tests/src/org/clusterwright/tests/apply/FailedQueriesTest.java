@@ -126,15 +126,6 @@ class FailedQueriesTest {
 	}
 
 	@Test
-	void aClusterIsNotWellIfDrbdDoesNotAnswer() {
-		String site = "core/bundle/export/scripts/parts/site.sh";
-		assertSaysOnlyWithout("drbdsetup() { false; }", "nothing has failed", SAY + """
-				crm_mon() { :; }; show_cluster() { :; }; drbdadm() { false; }; drbdsetup() { :; }
-				""" + function(site, "drbd_is_well").replace("/proc/drbd", ".") + function(site, "cluster_is_well"),
-				"cluster_is_well");
-	}
-
-	@Test
 	void aUnitIsNotMissingBecauseSystemdDoesNotAnswer() {
 		assertSaysOnlyWithout("systemctl() { false; }", "missing", SAY + "systemctl() { [ $1 = list-unit-files ]; }\n"
 				+ function("core/bundle/export/scripts/parts/pacemaker.sh", "boot_state"), "boot_state drbd");

@@ -139,8 +139,6 @@ class JobsTest {
 			STOP   | node1 | storage   | peer-disk:UpToDate   | peer-disk:Outdated    | the only current copy
 			STOP   | node1 | monitor   | with_quorum="true"   | with_quorum="false"   | nothing can move
 			STOP   | ''    | cib       | name="stonith-enabled" | name="maintenance-mode" | is in maintenance mode
-			START  | ''    | marks     | ^                    | new                   | is in no cluster
-			FENCE  | node1 | marks     | ^                    | new                   | No other node of the cluster
 			FENCE  | node1 | monitor   | with_quorum="true"   | with_quorum="false"   | No other node runs
 			FENCE  | node1 | monitor   | node1.example.com    | other                 | does not know node1
 			CONFIRM_FENCED | node1 | marks | ^                | ''                    | it is a member
@@ -149,6 +147,14 @@ class JobsTest {
 			throws IOException {
 		cluster.editAll(heading, from, to);
 		assertRefused(reason, kind, node);
+	}
+
+	@Test
+	void nodesThatAreStillBeingBuiltGetNoJob() throws IOException {
+		cluster.editAll("marks", "^", "new");
+		cluster.editAll("cib", "(?s)<resources>.*</constraints>", "<resources/><constraints/>");
+		assertRefused("is in no cluster", Kind.START, "");
+		assertRefused("No other node of the cluster", Kind.FENCE, "node1");
 	}
 
 	@Test
