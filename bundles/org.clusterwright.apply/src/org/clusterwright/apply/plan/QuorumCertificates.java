@@ -24,8 +24,6 @@ import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.files.IoMessages;
-import org.clusterwright.model.effective.Effective;
-import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 import org.clusterwright.status.live.DesignNode;
 
@@ -64,8 +62,8 @@ record QuorumCertificates(DesignNode arbiter, String cluster, String node) imple
 				+ " the quorum device's certificates").outlastsRollback("the certificates");
 		if (holder.isEmpty()) {
 			String address = settings(draft).get("quorum.device.net.host");
-			String name = QuorumDevice.of(draft.cluster()).flatMap(device -> Settings.text(device.design(), "host"))
-					.map(Effective::value).filter(host -> !all.contains(host)).orElse(address);
+			String name = QuorumDevice.of(draft.cluster()).flatMap(device -> device.loginName(draft.cluster()))
+					.orElse(address);
 			step.add(new QuorumCertificates(new DesignNode(name, Optional.of(address), Map.of()),
 					draft.design().name(), source)).note("This logs in to " + name + " as to a node, and has it sign "
 							+ "a certificate. corosync-qnetd must be running there.");

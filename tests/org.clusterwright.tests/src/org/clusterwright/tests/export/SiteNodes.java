@@ -60,17 +60,22 @@ final class SiteNodes {
 
 	final List<String> names;
 	private final Path root;
+	private final String statements;
 
 	SiteNodes(Path root, int count) throws IOException {
+		this(root, count, "");
+	}
+
+	/** @param statements for each exported design */
+	SiteNodes(Path root, int count, String statements) throws IOException {
 		this.root = root;
+		this.statements = statements;
 		names = IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
 		Tool.require("unshare");
 		Assumptions.assumeTrue(Tool.run(root, "unshare", "-rmnu", "true").exit() == 0, "needs user namespaces");
 		shell("mkdir bin; cp \"$(command -v awk)\" bin; touch log");
 		for (String name : names) {
-			shell("mkdir -p %1$s/etc %1$s/root %1$s/var/tmp; cp /etc/passwd /etc/group %1$s/etc; ".formatted(name)
-					+ "printf 'ID=debian\\nVERSION_ID=12\\n' > " + name + "/etc/os-release");
-			reboot(name);
+			addMachine(name);
 		}
 		standIn("dpkg-query", "printf installed");
 		// Flushing this machine's disks takes long, and no test here cuts the power.
@@ -80,11 +85,17 @@ final class SiteNodes {
 		}
 	}
 
-	String design(int version, String statements) {
+	void addMachine(String name) throws IOException {
+		shell("mkdir -p %1$s/etc %1$s/root %1$s/var/tmp; cp /etc/passwd /etc/group %1$s/etc; ".formatted(name)
+				+ "printf 'ID=debian\\nVERSION_ID=12\\n' > " + name + "/etc/os-release");
+		reboot(name);
+	}
+
+	String design(int version, String more) {
 		return "cluster c version " + version + " {\nstack debian12\nnetwork lan 192.0.2.0/24 on nic eno1 cluster\n"
 				+ "fence-device bmc per node agent fence_ipmilan { username admin  password x1  lanplus yes }\n"
 				+ names.stream().map(name -> NODE.formatted(name, name.substring(1))).collect(Collectors.joining())
-				+ statements + "\n}\n";
+				+ more + "\n}\n";
 	}
 
 	/** Exports bundles whose build has these steps. */
@@ -138,7 +149,7 @@ final class SiteNodes {
 	}
 
 	BundleRequest request(int version) {
-		return Exports.request(design(version, "").replace("password x1", "password secret bmc"),
+		return Exports.request(design(version, statements).replace("password x1", "password secret bmc"),
 				NativeFormats.of(Stacks.named(StackName.DEBIAN12)), root.resolve("out"), BundleFormat.DIRECTORY);
 	}
 

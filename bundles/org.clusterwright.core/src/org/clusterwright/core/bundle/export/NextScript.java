@@ -72,6 +72,8 @@ public final class NextScript {
 		addText("nodes", addresses.entrySet().stream()
 				.map(node -> node.getKey() + " " + String.join(" ", node.getValue()))
 				.collect(Collectors.joining("\n")));
+		Arbiter.of(designs.getLast()).filter(Arbiter::signs)
+				.ifPresent(host -> addText("arbiter", host.name() + " " + host.address()));
 	}
 
 	private void addText(String name, String lines) {

@@ -42,6 +42,12 @@ public record SiteFolder(Optional<CarriedProgram> program) {
 		entries.add(BundleEntry.of("BUNDLES", BundleContents.FILE, list.toString()));
 		entries.add(BundleEntry.of(NextScript.NAME, BundleContents.FILE,
 				BundleScripts.text(cluster.stack().name(), "start.sh")));
+		Arbiter.of(cluster).ifPresent(host -> {
+			entries.add(BundleEntry.of("ARBITER", BundleContents.FILE,
+					String.join(" ", host.name(), host.address(), host.port(), host.subnets()) + "\n"));
+			entries.add(BundleEntry.of(Arbiter.SCRIPT, BundleContents.FILE,
+					BundleScripts.text(cluster.stack().name(), Arbiter.SCRIPT)));
+		});
 		if (request.seal().isPresent()) {
 			request.seal().get().seal(contents.secretNames(), request.time())
 					.ifPresent(sealed -> entries.add(BundleEntry.of(SecretSeal.FILE, BundleContents.PRIVATE, sealed)));

@@ -9,6 +9,7 @@ import org.clusterwright.core.runbook.Headings;
 import org.clusterwright.core.runbook.RunbookCluster;
 import org.clusterwright.core.runbook.Software;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.stack.pacemaker.QuorumDevice;
 
 /** The page with which the runbook opens: all that a build needs if it goes well. */
 record FirstPage(RunbookCluster site, DocumentBuilder out) {
@@ -37,6 +38,10 @@ record FirstPage(RunbookCluster site, DocumentBuilder out) {
 		out.text("**4. Do what it says,** until it says that the cluster is built." + (site.nodes().size() == 1 ? ""
 				: " Answer `new` there, and type the key that it shows on each other node. The last one builds the "
 						+ "cluster."));
+		if (QuorumDevice.of(site.cluster()).isPresent()) {
+			out.text("Before the last node, run " + RichText.value("sh " + site.name() + "-site/quorum-device.sh")
+					+ " on the quorum device's host. It needs the whole export there, and takes the same key.");
+		}
 		out.items(List.of("It shows its plan before it writes to a disk, and stops for what only a person can do.",
 				"After an error, an interruption or a reboot, run it again. It goes on, or says what to do first.",
 				"An error names the section of this runbook that explains the step. From "

@@ -20,6 +20,13 @@ public record QuorumDevice(Section design, Optional<Effective<String>> host, Eff
 		});
 	}
 
+	/** The name under which we log in to its host: the one in the design, unless a node has that too. */
+	public Optional<String> loginName(EffectiveCluster cluster) {
+		return Settings.text(design, "host").map(Effective::value)
+				.filter(name -> cluster.nodes().stream().noneMatch(node -> node.name().value().equals(name)))
+				.or(() -> host.map(Effective::value));
+	}
+
 	private static Effective<String> resolve(EffectiveCluster cluster, Effective<String> name) {
 		return Statements.all(cluster.design(), Host.class).stream().filter(h -> name.value().equals(h.getName()) && h.getAddress() != null).findFirst()
 				.map(h -> Effective.set(h.getAddress().toString(), h, h.eClass().getEStructuralFeature("address"))).orElse(name);

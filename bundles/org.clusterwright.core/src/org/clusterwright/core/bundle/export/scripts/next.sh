@@ -8,9 +8,12 @@ set -u
 # include host
 # include marks
 # include unpack
+# include dialog
 # include progress
 # include pairing
 # include login
+# include logins
+# include arbiter
 # include program
 # include change
 # include build

@@ -4,10 +4,7 @@
 set -u
 # include common
 # include unpack
-
-(cd "$here" && sha256sum -c --quiet --ignore-missing SHA256SUMS) ||
-	die "$here is damaged; copy it again. Nothing was changed"
-read -r cluster format < "$here/BUNDLES" || die "$here/BUNDLES cannot be read"
+# include medium
 
 # A node takes its own bundle. Any other machine takes the first.
 choose_bundle() {
@@ -17,26 +14,6 @@ choose_bundle() {
 		[ -n "$node" ] || node=$name sum=$listed
 		case $(uname -n) in "$host" | "${host%%.*}" | "$name") node=$name sum=$listed base=/root; return ;; esac
 	done < "$here/BUNDLES"
-}
-is_unpacked() { [ -f "$bundle/SHA256SUMS" ] && [ "$(sha256sum < "$bundle/SHA256SUMS")" = "$sum  -" ]; }
-
-unpack_bundle() {
-	source=${here%/*}/$node
-	case $format in dir) ;; *) source=$source.$format ;; esac
-	[ -e "$source" ] || die "$source is missing; copy the whole export"
-	say "Unpacking $source in $bundle"
-	if [ "$format" = rpm ]; then
-		rpm -Uvh --oldpackage "$source" || die "rpm cannot install $source"
-		return
-	fi
-	# Only a whole bundle gets its name, so an interruption leaves nothing that looks like one.
-	part=$(mktemp -d "$base/.unpacking.XXXXXX") || die "cannot write to $base"
-	trap 'rm -rf "$part"' EXIT
-	if [ "$format" = dir ]; then cp -R "$source" "$part"; else unpack "$source" "$part"; fi ||
-		die "$source cannot be unpacked; is the disk full?"
-	[ "$(sha256sum < "$part/$node/SHA256SUMS")" = "$sum  -" ] ||
-		die "$source is from another export than $here. Nothing was changed"
-	sync -f "$part" && make_way "$bundle" && mv "$part/$node" "$bundle" && rmdir "$part" || die "cannot write $bundle"
 }
 
 # After a reboot, the medium may not be mounted.

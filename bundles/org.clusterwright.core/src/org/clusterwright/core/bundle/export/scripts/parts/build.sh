@@ -59,7 +59,7 @@ install_node() {
 await_other_nodes() {
 	if ! is_paired && [ "$(wc -l < "$here/next/nodes")" = 1 ]; then
 		draw_key
-		allow_login "$key" || die "the login cannot be set up; see above"
+		allow_login "$key" "$subnets" || die "the login cannot be set up; see above"
 	elif ! is_paired; then
 		say ""
 		show "If $node was reinstalled, and replaces a node of a cluster that runs, get the key there with \
@@ -68,6 +68,7 @@ await_other_nodes() {
 	fi
 	missing=$(make_scratch && find_nodes "$scratch" none && say "$strangers") || exit
 	[ -n "$missing" ] || return 0
+	! awaits_arbiter || advise_arbiter
 	say "${newline}Now run this on each node that is not paired yet, after its reboot:"
 	for name in $missing; do
 		case $here in */"$node") path=${here%/*}/$name/$program ;; *) path=$program ;; esac

@@ -153,4 +153,7 @@ run_program() { # command, its arguments
 		set -- "$@" -F "$scratch/config"
 	fi
 	CLUSTERWRIGHT_SCRIPT="$here/$program" "$launcher" "$verb" ${design:+"$design"} "$@" 8>&-
+	ended=$?
+	leave_arbiter "$scratch" $ended
+	return $ended
 }

@@ -16,11 +16,6 @@ lock() {
 	flock -n 8 || die "it is running already, or a step of an earlier run still is. Wait for that to end"
 	locked=1
 }
-# A crash leaves the old content or the new one.
-record() { # file, text
-	say "$2" > "$1.new" && sync "$1.new" && mv -f "$1.new" "$1" && sync "${1%/*}" ||
-		die "cannot write $1; is the disk full?"
-}
 begin_run() {
 	lock
 	make_way "$(run_directory)" && mkdir "$(run_directory)" || die "cannot write to $state"
@@ -29,30 +24,6 @@ begin_run() {
 mark() { record "$progress/$1" "$boot"; }
 has() { [ -e "$progress/$1" ]; }
 is_of_this_boot() { has "$1" && [ "$(cat "$progress/$1")" = "$boot" ]; }
-
-# Lines to type are indented, and stay whole.
-show() {
-	[ -z "$1" ] || say "$1" | awk '/^ / { print; next } {
-		line = $1
-		for (i = 2; i <= NF; i++) if (length(line " " $i) > 79) { print line; line = $i } else line = line " " $i
-		print line
-	}'
-}
-stop() {
-	say ""
-	for line; do show "$line"; done
-	exit 3
-}
-stop_here() { stop "Stopped. To go on from here, run:" "    $(call "$program")"; }
-await_yes() {
-	while printf 'Type yes to go on, or no to stop: '; do
-		read -r answer || answer=no
-		case $(say "$answer" | tr '[:upper:]' '[:lower:]' | tr -d '[:space:]') in
-		yes) return ;;
-		n | no) stop_here ;;
-		esac
-	done
-}
 
 # Stops at the first command that fails. The shell's own -e would go on after a failure before "&&". Never call
 # this as a condition: there the shell ignores a "set -e" among the commands.
