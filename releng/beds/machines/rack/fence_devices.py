@@ -26,12 +26,7 @@ class Bmc:
         self.folder = folder
         self.process: subprocess.Popen[bytes] | None = None
         folder.mkdir()
-        users = "".join(f'user {number} true "{user}" "{password}" admin 10 none md2 md5 straight\n'
-                        for number, (user, password) in enumerate(logins, 2))
-        (folder / "lan.conf").write_text(
-            f'name "bmc"\nset_working_mc 0x20\nstartlan 1\naddr {device.address} 623\npriv_limit admin\n'
-            "allowed_auths_admin none md2 md5 straight\nguid a123456789abcdefa123456789abcdef\nendlan\n"
-            f'chassis_control "sh chassis.sh"\n{users}')
+        self.set_logins(logins)
         (folder / "commands").write_text(
             "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nmc_enable 0x20\n")
         name = f"bmc-{device.name}"
@@ -42,6 +37,17 @@ class Bmc:
                 self.wfile.write(chassis(self.rfile.readline().decode().strip()).encode())
 
         serve(socketserver.UnixStreamServer("\0" + name, Request))
+
+    def set_logins(self, logins: list[tuple[str, str]]) -> None:
+        users = "".join(f'user {number} true "{user}" "{password}" admin 10 none md2 md5 straight\n'
+                        for number, (user, password) in enumerate(logins, 2))
+        (self.folder / "lan.conf").write_text(
+            f'name "bmc"\nset_working_mc 0x20\nstartlan 1\naddr {self.device.address} 623\npriv_limit admin\n'
+            "allowed_auths_admin none md2 md5 straight\nguid a123456789abcdefa123456789abcdef\nendlan\n"
+            f'chassis_control "sh chassis.sh"\n{users}')
+        if self.process:
+            self.set_powered(False)
+            self.set_powered(True)
 
     def set_powered(self, powered: bool) -> None:
         if powered and not self.process:

@@ -32,7 +32,8 @@ def acknowledged(history: list[str]) -> list[str]:
 def read_records(guest: str, copy: Extent) -> list[str]:
     with copy.drive.file.open("rb") as disk:
         disk.seek((copy.start + 1) * 512)
-        return records(guest, disk.read(512))
+        # A disk that is being replaced may be short.
+        return records(guest, disk.read(512).ljust(512, b"\0"))
 
 
 def find_start(console: Console, guest: Guest) -> tuple[str, int]:

@@ -20,6 +20,7 @@ import image as images
 import life
 import offline_site
 import repository as repositories
+import site_life
 import verdict
 import workloads
 from applying import Applier
@@ -30,7 +31,7 @@ from host import Failure, run, say, wait_until
 from rack import CLIENT, Rack
 from report import Report, Result
 from runbook import Administrator, build_sections, is_optional, targets
-from scenarios import SCENARIOS, obstacle
+from scenarios import AT_SITE, SCENARIOS, obstacle
 from snapshots import Snapshots, is_complete
 from stock import Site, login_network
 from technician import Technician
@@ -79,12 +80,13 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"there is no scenario {unknown[0]}; there are {', '.join(SCENARIOS)}")
     if "change" in arguments.scenarios and not arguments.change:
         parser.error("the scenario change needs --change FILE")
-    arguments.is_offline = bool({"offline", "site", "restore"} & set(arguments.scenarios))
-    if arguments.is_offline and (len(arguments.scenarios) > 1 or arguments.by_apply or arguments.stock
-                                 or arguments.stack):
-        parser.error("the scenarios offline, site and restore run alone, and have their own way to build")
-    if {"offline", "site"} & set(arguments.scenarios) and not arguments.change:
-        parser.error(f"the scenario {arguments.scenarios[0]} needs --change FILE")
+    named = set(arguments.scenarios)
+    arguments.is_offline = bool(named & {"offline", *AT_SITE})
+    if arguments.is_offline and (arguments.by_apply or arguments.stock or arguments.stack
+                                 or named != {"offline"} and not named <= AT_SITE.keys()):
+        parser.error("the scenario offline and those at a site have their own ways to build, and run without others")
+    if (changing := named & {"offline", "site", "site-reboot"}) and not arguments.change:
+        parser.error(f"the scenario {min(changing)} needs --change FILE")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
     if arguments.record_answers and arguments.stack:
@@ -110,7 +112,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
         if applier.site:
             applier.site.finish_installation(workload.packages())
         elif rack.design.carried:
-            offline_site.finish_installation(rack)
+            offline_site.finish_installation(rack, bool(workload.client_network()))
         rack.save(snapshots.blank)
     snapshots.clear(snapshots.built)
     rack.restore(snapshots.blank)
@@ -128,7 +130,7 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
                 applier.repeat(lambda: first_steps.follow_plan(applier, folder), folder)
                 applier.repeat(lambda: first_steps.keep_looking_for_names(applier), folder)
             applier.converge(arguments.design, rack.design, folder)
-        elif {"site", "restore"} & set(arguments.scenarios):
+        elif AT_SITE.keys() & set(arguments.scenarios):
             technician = Technician(administrator, arguments.kills)
             technician.build(lambda: workload.configure(cluster))
             if len(technician.typed) > MOST_TYPED_COMMANDS:
@@ -244,8 +246,12 @@ def site_bundles(design: designs.Design, changes: list[Change], arguments: argpa
                 [Change(changes[0].file, offline_site.with_bundles(changes[0].design, second, "change.md"))])
     office = offline_site.Office(work / "office")
     earlier = arguments.design.resolve()
-    return (office.pack(earlier, design),
-            [Change(change.file, office.pack(change.file.resolve(), change.design, earlier)) for change in changes])
+    packed = office.pack(earlier, design)
+    changes = [Change(change.file, office.pack(change.file.resolve(), change.design, earlier)) for change in changes]
+    if "site-password" in arguments.scenarios:
+        same = Path(shutil.copy(earlier, work / f"{earlier.stem}-password.cluster"))
+        changes.append(Change(same, office.pack(same, design, earlier, site_life.NEW_PASSWORD)))
+    return packed, changes
 
 
 def start(arguments: argparse.Namespace, work: Path) -> int:

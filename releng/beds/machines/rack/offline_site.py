@@ -7,6 +7,7 @@ import tarfile
 from dataclasses import replace
 from pathlib import Path
 
+import guests
 import image as images
 import procedure
 from design import PASSWORD, Design, java_command
@@ -50,7 +51,7 @@ class Office:
         (self.folder / name).write_text(text)
         return self.folder / name
 
-    def pack(self, file: Path, design: Design, since: Path | None = None) -> Design:
+    def pack(self, file: Path, design: Design, since: Path | None = None, password: str = PASSWORD) -> Design:
         """The same design, with sealed and signed bundles that hold all that it needs, and their runbook."""
         say(f"collecting for {file.name}")
         for container in design.of_type("podman"):
@@ -65,8 +66,11 @@ class Office:
             stem.parent.mkdir(parents=True, exist_ok=True)
             run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={file.stem}.example",
                 "-keyout", f"{stem}.key", "-out", f"{stem}.crt")
+        for medium in (collected / "supplied" / guest.cdrom.lstrip("/") for guest in design.guests if not since):
+            medium.parent.mkdir(parents=True, exist_ok=True)
+            medium.write_bytes(guests.cdrom_image())
         self.secrets |= {line.split()[1] for line in listed.splitlines() if line.startswith("secret ")}
-        self.write("values", "".join(f"{name}={PASSWORD}\n" for name in self.secrets))
+        self.write("values", "".join(f"{name}={password}\n" for name in self.secrets))
         output = self.folder / file.stem
         export = java_command(MAIN, "export", file, *earlier, "-o", output, "--packages", collected, "--with-secrets",
                               "--secrets", "values", "--passphrase-file", "passphrase", "--sign", "key")
@@ -86,12 +90,13 @@ def with_bundles(design: Design, folder: Path, document: str, *more: Path) -> De
     return replace(design, carried={name: [bundle, *more] for name, bundle in bundles.items()}, runbook=runbook)
 
 
-def finish_installation(rack: Rack) -> None:
-    # The client is no part of the cluster, and gets no bundle.
+def finish_installation(rack: Rack, has_clients: bool) -> None:
+    # The client is no part of the cluster. As the quorum device's host alone, it stays minimal too.
     data = io.BytesIO()
     with tarfile.open(fileobj=data, mode="w") as archive:
         archive.add(rack.work / CLIENT / "archives", "archives")
-    rack.consoles[CLIENT].run("cd /tmp && tar -x && apt-get -qy install ./archives/*.deb", 900, data.getvalue())
+    if has_clients:
+        rack.consoles[CLIENT].run("cd /tmp && tar -x && apt-get -qy install ./archives/*.deb", 900, data.getvalue())
     for node in rack.nodes:
         found = rack.consoles[node].attempt("ip route show default; apt-get indextargets; command -v gpg python3")[1]
         if found.strip():

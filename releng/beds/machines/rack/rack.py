@@ -225,6 +225,8 @@ class Rack:
         state = json.loads((folder / "state.json").read_text())
         run("cp", "-r", "--remove-destination", "--sparse=always", "--reflink=auto", folder / "disks", self.work)
         self.unplugged.clear()
+        for bmc in self.bmcs.values():
+            bmc.set_logins(self.design.logins(IPMI_AGENTS))
         self.fed = set(self.nodes)
         for pdu in self.pdus.values():
             pdu.outlets = dict.fromkeys(pdu.outlets, True)

@@ -45,7 +45,7 @@ class Administrator:
         self.repeat = repeat
         self.answers = list(ANSWERS)
         self.terminals: dict[str, Terminal] = {}
-        self.transcripts = {name: (folder / f"{name}.terminal").open("w") for name in rack.nodes}
+        self.transcripts = {name: (folder / f"{name}.terminal").open("w") for name in rack.consoles}
 
     def carry(self, design: Design) -> None:
         def copy(name: str) -> None:

@@ -10,6 +10,7 @@ import offline
 import predictions
 import readiness
 import renumbering
+import site_life
 import site_restore
 import site_visit
 from design import Nic
@@ -225,6 +226,11 @@ def larger_disk(trial: Trial) -> None:
     new_volume(trial)
 
 
+# For these, a technician builds the cluster with next.sh.
+AT_SITE: dict[str, Callable[[Trial], None]] = {
+    "site": site_visit.site, "site-move": site_life.move, "site-password": site_life.password,
+    "site-reboot": site_life.reboot, "site-replace": site_life.replace, "restore": site_restore.restore,
+}
 SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "move": move, "standby": standby, "hang": hang, "unplug": unplug, "cut-replication": cut_replication,
     "switch": switch, "power-loss": power_loss, "change": change, "update": jobs.update,
@@ -232,8 +238,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
-    "site": site_visit.site, "restore": site_restore.restore,
-    "drill": jobs.drill, "renumber": renumbering.renumber,
+    "drill": jobs.drill, "renumber": renumbering.renumber, **AT_SITE,
 }
 
 
@@ -251,8 +256,10 @@ def obstacle(name: str, trial: Trial) -> str:
     if name == "renumber" and (trial.changes[0].design.networks == design.networks or trial.applier.site
                                or trial.workload.transparent or not trial.workload.client_network()):
         return "it takes other subnets, a client that connects anew, and no stock machines"
-    if name in ("offline", "site", "restore") and not design.carried:
+    if name in ("offline", *AT_SITE) and not design.carried:
         return "it has a build of its own, and runs only if it is named"
+    if name == "site-move" and not design.guests:
+        return "the design has no guest"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
         return "it takes PostgreSQL on Debian 12, and no stock machines"
     if name == "drill" and not (re.search("MariaDB|PostgreSQL", trial.workload.title)

@@ -7,11 +7,11 @@ from site_visit import expect_certificate
 from technician import KEY, Technician
 from trial import Trial
 
-MOST_TYPED_COMMANDS = 5
 BACKUP = "/root/saved.tar.gpg"
-IDENTITY = """sha256sum /etc/corosync/authkey /etc/drbd.d/* /etc/redis/redis.conf /etc/ssl/site/*
-stat -c '%U %G %a %n' /etc/corosync/authkey /etc/redis /etc/redis/* /etc/ssl/site /etc/ssl/site/*
-id redis; cibadmin --query --scope resources | sha256sum"""
+# Reading the quorum device's certificates changes their database, so the copy in PKCS #12 stands for it.
+IDENTITY = """for path in /etc/corosync/authkey /etc/corosync/qdevice/net/nssdb/*.p12 /etc/drbd.d /etc/redis /etc/ssl/site
+do [ ! -e $path ] || find $path -printf '%u %g %m %p\\n' -type f -exec sha256sum {} ';' | sort; done
+getent passwd redis; cibadmin --query --scope resources | sha256sum"""
 # Its ID is one that a package of the cluster would have drawn, so all later ones move up.
 OTHER_ACCOUNT = "adduser --system --group monitoring"
 
@@ -28,6 +28,7 @@ def restore(trial: Trial) -> None:
     saved = base64.b64decode(rack.consoles[first].run(f"base64 {BACKUP}"))
     trial.await_writes()
 
+    trial.evidence.has_lost_power = True
     rack.reinstall(rack.nodes, trial.blank)
     trial.workload.stop(0)
     in_parallel(lambda node: prepare(trial, node), rack.nodes)
@@ -40,13 +41,13 @@ def restore(trial: Trial) -> None:
         technician.run(node, f"{script} --pair")
         technician.use_key(KEY.findall(technician.screen(first))[-1])
     technician.follow(first, f"{script} restore {BACKUP}", "Done. The cluster is as designed")
-    rack.note(f"the restore took {len(technician.typed)} typed commands")
-    expect(len(technician.typed) <= MOST_TYPED_COMMANDS, f"the restore took {technician.typed}")
+    technician.expect_few_commands("the restore")
 
     for node, earlier in zip(rack.nodes, before):
         now = rack.consoles[node].run(IDENTITY)
         expect(now == earlier, f"{node} is not as it was: {set(now.splitlines()) ^ set(earlier.splitlines())}")
-    expect_certificate(trial, rack.design, rack.design)
+    if rack.design.of_type("nginx"):
+        expect_certificate(trial, rack.design, rack.design)
 
 
 def prepare(trial: Trial, node: str) -> None:

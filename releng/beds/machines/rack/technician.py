@@ -4,18 +4,20 @@ import random
 import re
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from console import Terminal
 from design import Design, Section
 from host import Failure, say
-from rack import in_parallel
+from rack import CLIENT, in_parallel
 from runbook import Administrator
 
 SECONDS = 3000
+MOST_TYPED_COMMANDS = 5
 HAND_OVER = re.compile(r"^ +on (\S+): (sh \S+)$", re.M)
 KEY = re.compile(r"this key, which is secret: (\S+)")
 STEP = re.compile(r"^== \S+ step (\d+) of (\d+)", re.M)
+GUEST = re.compile(r"(\S+) is not ready. Install the guest \S+ there with (sh \S+),")
 REBOOT = re.compile("reboots now|reboots? in a moment")
 KEY_QUESTION = re.compile(r"Type the key that [^:]*: *$")
 # The shell gives the script a process group of its own.
@@ -53,18 +55,24 @@ class Technician:
         self.kills = Kills(kills)
         # Without the repetitions after a kill.
         self.typed: list[str] = []
-        self.screens = {node: "" for node in self.rack.nodes}
+        self.screens = {node: "" for node in self.rack.consoles}
 
-    def carry(self, design: Design) -> None:
-        """The bundles, and the folder with the program."""
-        self.administrator.carry(design)
-        folder = next(design.carried[self.rack.nodes[0]][0].parent.glob("*-site"))
+    def carry(self, design: Design, machines: Sequence[str] = ()) -> None:
+        """Each machine's bundle, and the folder with the program. By default, to all nodes."""
+        def copy(machine: str) -> None:
+            files = design.carried.get(machine, design.carried[self.rack.nodes[0]])
+            folder = next(files[0].parent.glob("*-site"))
+            console = self.rack.consoles[machine]
+            console.run(f"mkdir -p /root/{folder.name}")
+            for file in [*files, *folder.iterdir()]:
+                path = f"{folder.name}/{file.name}" if file.parent == folder else file.name
+                console.run(f"cat > /root/{path}", SECONDS, file.read_bytes())
+        in_parallel(copy, machines or self.rack.nodes)
 
-        def copy(node: str) -> None:
-            for file in folder.iterdir():
-                self.rack.consoles[node].run(f"mkdir -p /root/{folder.name}; cat > /root/{folder.name}/{file.name}",
-                                             SECONDS, file.read_bytes())
-        in_parallel(copy, self.rack.nodes)
+    def expect_few_commands(self, work: str) -> None:
+        self.rack.note(f"{work} took {len(self.typed)} typed commands")
+        if len(self.typed) > MOST_TYPED_COMMANDS:
+            raise Failure(f"{work} took {self.typed}")
 
     def unpack(self, section: Section) -> None:
         def work(node: str) -> None:
@@ -76,7 +84,7 @@ class Technician:
     def build(self, configure: Callable[[], None]) -> None:
         """By the runbook's first page alone. The servers are configured once their packages are there."""
         page = self.rack.design.runbook[0]
-        self.carry(self.rack.design)
+        self.carry(self.rack.design, [*self.rack.nodes, *(CLIENT for _ in self.rack.design.arbiters)])
         self.unpack(page)
         on_each, after_reboot = page.steps[-2:]
         in_parallel(lambda node: self.run(node, on_each.lines[0]), self.rack.nodes)
@@ -95,9 +103,13 @@ class Technician:
                 return
             if REBOOT.search(screen):
                 in_parallel(lambda name: self.rack.consoles[name].wait_until_booted(), self.rack.nodes)
+            elif guest := GUEST.search(" ".join(screen.split())):
+                self.run(guest[1], guest[2])
             elif hand_overs := HAND_OVER.findall(screen):
-                node, line = hand_overs[0]
                 self.use_key(KEY.findall(screen)[-1].lower())
+                if hand_overs[0][0] not in self.rack.nodes:
+                    self.run(CLIENT, hand_overs.pop(0)[1])
+                node, line = hand_overs[0]
             else:
                 raise Failure(f"on {node}, next.sh does not say how to go on:\n{screen[-2000:]}")
 
@@ -138,7 +150,7 @@ class Technician:
                 return
             elif "it is running already" in output:
                 time.sleep(10)
-            elif status in (0, 3):
+            elif status in (0, 3) or GUEST.search(" ".join(output.split())):
                 return
             else:
                 raise Failure(f"on {node}, `{line}` has ended with {status}:\n{output.strip()[-2000:]}")
