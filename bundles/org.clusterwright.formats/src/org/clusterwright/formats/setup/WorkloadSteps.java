@@ -27,6 +27,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.Guests;
+import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.ServicePrograms;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.stack.pacemaker.Distribution;
@@ -44,6 +45,8 @@ public final class WorkloadSteps {
 	public static final String HAPROXY_CFG = "/etc/haproxy/haproxy.cfg";
 	public static final String CHECK_HAPROXY = "haproxy -c -f " + HAPROXY_CFG;
 	private static final String OCF_FUNCTIONS = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
+	private static final String WWID_TEST = "uuid=$(dmsetup info -c --noheadings -o uuid -- %1$s 2> /dev/null) || "
+			+ "exit 1; echo %1$s \"is the LUN ${uuid#mpath-}\"; case $uuid in %2$s) ;; *) exit 1 ;; esac";
 
 	private final EffectiveCluster cluster;
 	private final Distribution distribution;
@@ -111,6 +114,7 @@ public final class WorkloadSteps {
 		if (cluster.bootServices().needsMultipath()) {
 			steps.add(step("multipath", Handling.RUN, "The shared disks").withCommands(enableMultipath(distribution))
 					.withTest("systemctl --quiet is-active multipathd || exit 1"));
+			addMultipathNames();
 			steps.add(step("storage-paths", Handling.NAME, "The shared disks"));
 		}
 		if (configuresHaproxy(cluster)) {
@@ -137,6 +141,29 @@ public final class WorkloadSteps {
 
 	private BuildStep step(String id, Handling handling, String section) {
 		return new BuildStep(id, Phase.SERVICES, handling, cluster.nodes(), section);
+	}
+
+	/**
+	 * Each node names its maps by itself, and an administrator's entry in multipath.conf wins over the design's. With
+	 * another LUN under the same name, a failover would mount or overwrite the wrong disk.
+	 */
+	private void addMultipathNames() {
+		Map<String, Set<EffectiveNode>> users = new TreeMap<>();
+		Map<String, String> wwids = new TreeMap<>();
+		for (EffectiveNode node : cluster.nodes()) {
+			for (PlannedDisk disk : cluster.partitions().of(node).disks()) {
+				if (disk.isMultipath() && disk.shared().value()) {
+					users.computeIfAbsent(disk.device(), _ -> new LinkedHashSet<>()).add(node);
+					disk.wwid().ifPresent(wwid -> wwids.put(disk.device(), wwid.value()));
+				}
+			}
+		}
+		users.forEach((device, nodes) -> {
+			String name = device.substring(device.lastIndexOf('/') + 1);
+			String wanted = wwids.containsKey(device) ? ShellWords.quote("mpath-" + wwids.get(device)) : "?*";
+			steps.add(new BuildStep("wwid-" + name.replaceAll("[^\\w.-]", "_"), Phase.SERVICES, Handling.COMPARE,
+					List.copyOf(nodes), "The shared disks").withTest(WWID_TEST.formatted(ShellWords.quote(name), wanted)));
+		});
 	}
 
 	/** The agent would pull an image only at a failover, within its start timeout, and while the registry is up. */
