@@ -15,7 +15,6 @@ import org.clusterwright.apply.cib.CibMount;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.state.NodeStorage;
 import org.clusterwright.apply.step.Marks;
-import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.ShellLines;
 import org.clusterwright.apply.storage.StorageChanges.Kind;
 import org.clusterwright.core.runbook.DiskCommands;
@@ -287,21 +286,18 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 		String pgdata = service.all().stream().map(cluster().services()::definition)
 				.filter(resource -> resource.type().equals("pgsql")).flatMap(r -> r.parameter("pgdata").stream())
 				.map(parameter -> parameter.value().value()).findFirst().orElse(site.runbook().system().postgresData());
-		if (site.managed().hasPostgres(pgdata)) {
+		// A restore leaves the database disabled, since a new one would be empty.
+		if (site.managed().hasPostgres(pgdata) || site.changes().keepsData()) {
 			return;
 		}
 		String name = service.name().value();
-		if (database.replicationUser().isEmpty()) {
-			site.changes().add("Create the database of " + name, Kind.CREATE, service.name().origin(), nodes,
-					node -> database.steps().stream().filter(step -> step.nodes().contains(StorageSite.name(node)))
-							.map(RunbookStep::lines).flatMap(List::stream).map(line -> line + " || exit 1").toList());
-			return;
-		}
-		String advice = "Set up PostgreSQL's replication as in the runbook's section \"The PostgreSQL database\", "
-				+ "which takes a password from you. Then apply again.";
-		// pg_basebackup leaves a backup_label, which the server renames when it starts.
-		site.changes().add("Have PostgreSQL's replication for " + name + " set up", service.name().origin(),
-				new ShellActions.Require(nodes.stream().skip(1).map(StorageSite::name).toList(),
-						"[ -s ~postgres/.pgpass ] && ls " + quote(pgdata) + "/backup_label* >/dev/null", advice));
+		site.changes().add("Create the database of " + name, database.streaming().isEmpty() ? Kind.CREATE : Kind.FILL,
+				service.name().origin(), nodes,
+				node -> database.creation().stream().filter(step -> step.nodes().contains(StorageSite.name(node)))
+						.map(RunbookStep::lines).flatMap(List::stream).map(line -> line + " || exit 1").toList());
+		database.streaming().map(script -> new FirstCopies(script, nodes.stream().map(StorageSite::name).toList(),
+				nodes.getFirst().hostName().value())).ifPresent(copies -> site.changes().addOwnStep(
+						"Copy the database of " + name + " to its standbys", Kind.FILL, service.name().origin(),
+						step -> step.add(copies)));
 	}
 }

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.setup.StreamingScript;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveMount;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveResource;
@@ -22,8 +24,9 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 
 	static void write(RunbookCluster site, DocumentBuilder out) {
 		for (PostgresData database : all(site, out)) {
-			database.write();
+			database.writeCreation();
 			if (database.isReplicated()) {
+				database.replicate();
 				database.rejoin();
 			}
 		}
@@ -37,13 +40,24 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 
 	private NodeDatabase database() {
 		out.chapter(defined.name().value());
-		write();
+		writeCreation();
+		List<RunbookStep> creation = steps();
+		if (isReplicated()) {
+			replicate();
+		}
+		return new NodeDatabase(mount().map(m -> m.point().value()), steps(), creation,
+				Optional.of(streaming()).filter(_ -> isReplicated()), isReplicated() && withClients().isEmpty());
+	}
+
+	private List<RunbookStep> steps() {
 		List<String> names = site.nodes().stream().map(n -> n.name().value()).toList();
-		List<RunbookStep> steps = RunbookSection.of(out.build("", ""), names).stream()
-				.flatMap(section -> section.steps().stream()).toList();
-		return new NodeDatabase(mount().map(m -> m.point().value()), steps,
-				Optional.of(value("repuser", "postgres")).filter(user -> isReplicated()),
-				isReplicated() && withClients().isEmpty());
+		return RunbookSection.of(out.build("", ""), names).stream().flatMap(section -> section.steps().stream()).toList();
+	}
+
+	private StreamingScript streaming() {
+		return new StreamingScript(value("repuser", "postgres"), value("pgdba", "postgres"), value("pgctl", "/usr/bin/pg_ctl"), data(),
+				value("config-file", data() + "/postgresql.conf"), value("pgport", "5432"),
+				site.cluster().daemons().value("totem", "keyfile").map(Effective::value).orElse(""));
 	}
 
 	private boolean isReplicated() {
@@ -84,7 +98,7 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 				.filter(m -> m.owner().value() == EffectiveMount.Owner.BOOT && m.holds(data())).findFirst();
 	}
 
-	private void write() {
+	private void writeCreation() {
 		boolean replicated = isReplicated();
 		if (!replicated && mount().isEmpty()) {
 			return;
@@ -95,9 +109,6 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 			out.run(site.on(nodes), "chown postgres: " + ShellWords.quote(m.point().value()));
 		});
 		out.run("Create the database if it does not exist yet. " + site.on(replicated ? nodes.subList(0, 1) : nodes), CommandChain.of(create()));
-		if (replicated) {
-			replicate();
-		}
 	}
 
 	private List<String> create() {

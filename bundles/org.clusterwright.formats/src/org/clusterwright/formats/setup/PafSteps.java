@@ -139,7 +139,7 @@ public final class PafSteps implements NativeFormat {
 		values.put("key", cluster.daemons().value("totem", "keyfile").orElseThrow().value());
 		int standbys = synchronousStandbys(cluster, database);
 		values.put("standbys", String.valueOf(standbys));
-		List<String> parts = new ArrayList<>(List.of("paf-survey.sh", "paf-settings.sh", "paf.sh"));
+		List<String> parts = new ArrayList<>(List.of("paf-survey.sh", "paf-settings.sh", "paf-server.sh", "paf.sh"));
 		if (standbys > 0) {
 			values.put("standby_names", standbyNames(cluster, database));
 			parts.add(1, "paf-synchronous.sh");
