@@ -1,6 +1,7 @@
 """A technician at the nodes' consoles changes a practice cluster with nothing but an export and its next.sh.
 
 The medium forbids programs, the nodes' sshd refuses root's password, and the program runs on a node that it reboots."""
+import contextlib
 import copy
 import io
 import pathlib
@@ -8,6 +9,7 @@ import re
 import shlex
 import tarfile
 import time
+from collections.abc import Iterator
 
 from apply.design import Design, first_design
 from apply.designed_cluster import Cluster, practice_cluster
@@ -15,6 +17,7 @@ from cluster import Answer, expect
 
 FIRST, SECOND = "node1", "node2"
 MEDIUM = "/run/medium"
+START = f"sh {MEDIUM}/trial-site/next.sh"
 PASSPHRASE = "open sesame"
 AGAIN = 3
 # A practice node takes only its host's key. This adds the file that a stock sshd reads.
@@ -22,6 +25,12 @@ STOCK_KEYS = """sed -i 's,^AuthorizedKeysFile,& .ssh/authorized_keys,' /etc/prac
 systemctl kill --kill-whom=main --signal=HUP practice-ssh
 """
 BOOT = "sed 's/.*) //' /proc/1/stat | cut -d ' ' -f 20"
+MOST_MEBIBYTES = 256
+# It runs a command, and notes the memory of its largest process.
+PEAK = """import resource, subprocess, sys
+code = subprocess.call(sys.argv[1:])
+open("/run/peak", "w").write(str(resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss))
+sys.exit(code)"""
 
 
 class WithoutMacs(Design):
@@ -56,11 +65,13 @@ class Visit:
 
     def type(self, node: str, line: str, exit_code: int = 0, words: str = "", answer: str = PASSPHRASE) -> Answer:
         start = time.monotonic()
-        done = self.cluster.attempt(node, f"echo {shlex.quote(answer)} | {line} 2>&1")
+        done = self.cluster.attempt(node, f"echo {shlex.quote(answer)} | python3 -c {shlex.quote(PEAK)} {line} 2>&1")
+        mebibytes = int(self.cluster.attempt(node, "cat /run/peak", 5).output or 0) // 1024
+        expect(mebibytes <= MOST_MEBIBYTES, f"{node}# {line} has taken {mebibytes} MiB")
         self.cluster.transcript.append(f"{node}# {line}\n{done.text}")
         expect(done.exit == exit_code and words in " ".join(done.text.split()),
                f"{node}# {line}: expected {exit_code} and \"{words}\", got {done.exit}:\n{done.text}")
-        print(f"ok      {node}# {line} ({time.monotonic() - start:.0f} s)")
+        print(f"ok      {node}# {line} ({time.monotonic() - start:.0f} s, {mebibytes} MiB)")
         return done
 
     def next(self, node: str, arguments: str, exit_code: int = 0, words: str = "") -> Answer:
@@ -98,10 +109,10 @@ def private(file: pathlib.Path, text: str) -> pathlib.Path:
     return file
 
 
-def pair(visit: Visit, start: str) -> None:
-    visit.type(FIRST, f"{start} --yes --practice -F /dev/null", 2, "--pair")
-    shown = visit.type(FIRST, f"{start} --pair", answer="new")
-    visit.type(SECOND, f"{start} --pair", answer=re.findall(r"secret: (\S+)", shown.text)[0])
+def pair(visit: Visit) -> None:
+    visit.type(FIRST, f"{START} --yes --practice -F /dev/null", 2, "--pair")
+    shown = visit.type(FIRST, f"{START} --pair", answer="new")
+    visit.type(SECOND, f"{START} --pair", answer=re.findall(r"secret: (\S+)", shown.text)[0])
 
 
 def refusals(visit: Visit) -> None:
@@ -112,8 +123,9 @@ def refusals(visit: Visit) -> None:
         visit.next(FIRST, f"operate {release} --yes")
 
 
-def main() -> int:
-    start = f"sh {MEDIUM}/trial-site/next.sh"
+@contextlib.contextmanager
+def paired_site() -> Iterator[tuple[Visit, Design]]:
+    """With the export of a change that reboots both nodes, and its design."""
     with practice_cluster(WithoutMacs(**vars(first_design(guests=False)))) as cluster:
         visit = Visit(cluster)
         for node in cluster.members():
@@ -121,23 +133,29 @@ def main() -> int:
         changed = copy.deepcopy(cluster.design)
         changed.lan_block = 2
         visit.carry(changed)
-        pair(visit, start)
+        pair(visit)
+        yield visit, changed
+
+
+def main() -> int:
+    with paired_site() as (visit, changed):
+        cluster = visit.cluster
         visit.next(FIRST, "status", words="would its services come back")
         refusals(visit)
         visit.next(FIRST, "--back --yes", 1, "nothing to go back from")
 
-        visit.across_reboot(FIRST, f"{start} --yes --practice")
+        visit.across_reboot(FIRST, f"{START} --yes --practice")
         visit.across_reboot(SECOND, f"sh /root/{SECOND}/next.sh --back --yes --practice", "The change is undone")
         visit.next(FIRST, "--yes", 1, "add --again")
 
         visit.carry(cluster.design, "not the device's")
-        visit.type(FIRST, f"{start} --yes --practice", 1, "does not answer")
+        visit.type(FIRST, f"{START} --yes --practice", 1, "does not answer")
         visit.next(FIRST, "operate check-fencing --yes")
 
         # The whole cluster stops for this, and both nodes reboot at once.
         changed.totem["link-mode"] = "active"
         visit.carry(changed)
-        visit.across_reboot(FIRST, f"{start} --yes --allow-outage --practice")
+        visit.across_reboot(FIRST, f"{START} --yes --allow-outage --practice")
 
         visit.next(FIRST, "operate drill --yes --allow-outage", 4, f"Now run the same command on {SECOND}")
         # The stand-ins answer no client, so only the two fencings can pass.

@@ -84,6 +84,9 @@ final class ApplyDialog implements ApplyProgress {
 
 	private Proposal plan(Design design, int rollback) throws IOException {
 		Proposal proposal = session.changes().plan(design, session.secrets(), rollback);
+		if (session.breakLockOfKilledRun(proposal.state().lock())) {
+			proposal = session.changes().plan(design, session.secrets(), rollback);
+		}
 		Optional<Lock> lock = proposal.state().lock();
 		if (lock.isPresent()) {
 			session.json().add("lock", new Gson().toJsonTree(lock.get()));

@@ -23,7 +23,9 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.SshShell;
 import org.clusterwright.apply.operate.ReadOnlyMark;
+import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.state.Design;
+import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.state.Skip;
 import org.clusterwright.core.bundle.Bundle;
 import org.clusterwright.core.files.Sha256;
@@ -37,6 +39,7 @@ import org.clusterwright.remote.HostLink;
 import org.clusterwright.remote.SecretRequest;
 import org.clusterwright.remote.SshHost;
 import org.clusterwright.remote.SshQuestions;
+import org.clusterwright.remote.local.LocalMachine;
 import org.clusterwright.status.live.Place;
 
 import com.google.gson.JsonArray;
@@ -241,6 +244,28 @@ final class ChangeSession {
 
 	Place place() {
 		return call.has("--practice") ? Place.PRACTICE : Place.SITE;
+	}
+
+	/**
+	 * Breaks the lock of a run that next.sh had started on this very node, and whose process is gone. Elsewhere, two
+	 * machines may have one name, so only a person can tell that a holder has died.
+	 *
+	 * @return whether there was such a lock
+	 */
+	boolean breakLockOfKilledRun(Optional<Lock> lock) throws IOException {
+		if (lock.isEmpty() || !call.environment().containsKey(PastedCommands.SCRIPT)
+				|| !lock.get().isOfEndedProcess(PlanRun.who()) || !runsOnNode()) {
+			return false;
+		}
+		say("The last run on this node was killed. Waiting for its last command, and taking over its lock.");
+		changes.breakLock(design, lock.get().id());
+		return true;
+	}
+
+	private boolean runsOnNode() {
+		String own = LocalMachine.current().name().orElse("");
+		return design.cluster().nodes().stream().map(node -> node.systemName().value())
+				.anyMatch(name -> name.equals(own) || name.startsWith(own + "."));
 	}
 
 	ReadOnlyMark readOnlyMark() {

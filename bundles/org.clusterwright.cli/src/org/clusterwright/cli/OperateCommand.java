@@ -220,7 +220,7 @@ final class OperateCommand extends Verb {
 			}
 		}
 		ClusterActions actions = actions(session);
-		ActionPlan plan = actions.plan(request);
+		ActionPlan plan = plan(session, actions, request);
 		// Whoever is asked must see the plan, also with --json.
 		printer.plan(plan, call.has(YES) || call.has(DRY_RUN) ? session::say : call::print);
 		if (!plan.obstacles().isEmpty()) {
@@ -258,6 +258,12 @@ final class OperateCommand extends Verb {
 			return OK;
 		}
 		return result.code() == RefusalCode.HAND_OVER ? INCOMPLETE : REFUSED;
+	}
+
+	private static ActionPlan plan(ChangeSession session, ClusterActions actions, Request request) throws IOException {
+		ActionPlan plan = actions.plan(request);
+		boolean isLocked = !session.call().has(DRY_RUN) && plan.refusals().containsValue(RefusalCode.LOCKED);
+		return isLocked && session.breakLockOfKilledRun(plan.lock()) ? actions.plan(request) : plan;
 	}
 
 	private static void confirm(ChangeSession session, ActionPlan plan) throws Refusal {

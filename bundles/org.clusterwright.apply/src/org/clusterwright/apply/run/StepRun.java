@@ -21,6 +21,7 @@ import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.apply.state.JournalEntry;
+import org.clusterwright.apply.state.Lock;
 import org.clusterwright.apply.state.SurveyedNode;
 import org.clusterwright.apply.step.Action;
 import org.clusterwright.apply.step.ChangePlan;
@@ -118,7 +119,7 @@ public final class StepRun {
 
 	ApplyOutcome underLock(Work work) throws IOException {
 		try {
-			lock.take(nodes, PlanRun.who(), now(), proposal.state().releasedLocks());
+			lock.take(nodes, Lock.holder(PlanRun.who()), now(), proposal.state().releasedLocks());
 			return work.run();
 		} finally {
 			boolean isInterrupted = Thread.interrupted();

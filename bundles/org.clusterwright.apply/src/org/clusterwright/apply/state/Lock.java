@@ -3,6 +3,8 @@ package org.clusterwright.apply.state;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.clusterwright.apply.nodes.AdvisedOption;
 
@@ -20,6 +22,17 @@ public record Lock(String id, String holder, String since, String lastActive) {
 		}
 		return Optional.of(new Lock(lines.get(0), lines.get(1), lines.get(2),
 				Instant.ofEpochSecond(Long.parseLong(lines.get(3))).toString()));
+	}
+
+	/** How this process names itself in a lock. */
+	public static String holder(String who) {
+		return who + " (process " + ProcessHandle.current().pid() + ")";
+	}
+
+	/** @param who a user on this machine, by a host name that no other machine has */
+	public boolean isOfEndedProcess(String who) {
+		Matcher process = Pattern.compile(Pattern.quote(who) + " \\(process (\\d{1,9})\\)").matcher(holder);
+		return process.matches() && ProcessHandle.of(Long.parseLong(process.group(1))).isEmpty();
 	}
 
 	public String sentence() {
