@@ -125,6 +125,11 @@ public record ReadyToStart(StartSurvey survey, Demand demand) implements Action 
 		ofRunning(forecast, List.of(node)).ifPresent(step::add);
 	}
 
+	/** A written procedure cannot know where the resources will go, so it has all these nodes asked. */
+	static void addByHand(PredictedCluster forecast, StepBuilder step, List<String> nodes) {
+		ofRunning(forecast, nodes).ifPresent(step::add);
+	}
+
 	private static Optional<ReadyToStart> ofRunning(PredictedCluster forecast, List<String> nodes) {
 		return of(forecast, everywhere(forecast.cib(), nodes), Optional.empty(), Demand.ALL);
 	}

@@ -118,6 +118,10 @@ public record Standby(PredictedCluster forecast, String name, String uname) {
 		} else if (forecast.cib().configuration().all("primitive")
 				.anyMatch(resource -> !Impact.isSupport(forecast.live(), resource))) {
 			step.mayRestart();
+			if (draft.isOffline() && draft.members().size() > 1) {
+				ReadyToStart.addByHand(forecast, step,
+						draft.members().stream().filter(other -> !other.equals(name)).toList());
+			}
 		}
 		List<Action> actions = new ArrayList<>(begin(term));
 		actions.addAll(List.of(new SettleWait(name), new Check(afterward)));

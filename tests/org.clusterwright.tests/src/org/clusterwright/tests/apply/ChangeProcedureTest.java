@@ -22,6 +22,7 @@ import org.clusterwright.core.editing.edits.Decisions;
 import org.clusterwright.core.editing.edits.GuidedEdit;
 import org.clusterwright.core.editing.edits.Removal;
 import org.clusterwright.dsl.ide.EditResult;
+import org.clusterwright.core.document.TerminalText;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.effective.Statements;
@@ -55,6 +56,15 @@ class ChangeProcedureTest {
 
 	private static String with(String statement) {
 		return edited(DESIGN, "stack debian12", "stack debian12\n" + statement);
+	}
+
+	@Test
+	void beforeANodeIsEmptiedTheOtherIsAskedWhetherItCouldStartTheServices() throws IOException {
+		String changed = edited(DESIGN, "on nic eno1 cluster {", "on nic eno1 cluster { mtu 1400 ");
+		String text = TerminalText.of(Answers.procedure(plan(DESIGN, changed), SimulatedCluster.design(DESIGN),
+				SimulatedCluster.design(changed)).blocks()).replaceAll("\\s+", " ");
+		assertTrue(text.matches(".*On two: sh ready.sh .*--node one\\S* --name standby --update on "
+				+ ".*On one: sh ready.sh .*--node two\\S* --name standby --update on .*"), text);
 	}
 
 	@ParameterizedTest

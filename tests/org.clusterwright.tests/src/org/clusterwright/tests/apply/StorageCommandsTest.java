@@ -153,6 +153,18 @@ class StorageCommandsTest {
 	}
 
 	@Test
+	void whatAPersonHasRestoredAfterAFailureStaysInPlace() {
+		node.program("ln", "exit 1");
+		assertEquals(1, fill().exit());
+		node.silent("ln");
+		run("mkdir -p nfs/export; echo restored > nfs/export/file").assertOk();
+		assertHas(fill().output(), "If you have completed the data since, remove");
+		run("rm state/filling*").assertOk();
+		fill().assertOk();
+		assertEquals("restored\n", run("cat nfs/export/file").output());
+	}
+
+	@Test
 	void sshdIsUpgradedIfAPackageHasBrokenIt() {
 		node.program("dnf", "echo \"$@\"").program("sshd", "echo OpenSSL version mismatch. >&2; exit 255");
 		assertHas(run(PackageStep.functions(Distribution.EL9) + "install_packages any").output(),
