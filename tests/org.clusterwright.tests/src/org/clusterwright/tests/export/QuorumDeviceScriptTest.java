@@ -79,7 +79,7 @@ class QuorumDeviceScriptTest {
 		assertSays(0, "corosync-qnetd runs", site.run(HOST, SCRIPT, "yes\n" + key));
 
 		assertEquals(1, site.next("n1", "apply", "").exit());
-		assertTrue(site.shell("cat " + KEYS).contains("from=\"192.0.2.0/24\" "));
+		assertTrue(site.shell("cat " + KEYS).contains("from=\"192.0.2.0/24\",expiry-time=\"20"));
 		site.shell("rm fails; : > log");
 		site.next("n1", "apply", "").assertOk();
 		assertEquals(List.of("Host arbiter", "  HostName 192.0.2.40"), site.log());

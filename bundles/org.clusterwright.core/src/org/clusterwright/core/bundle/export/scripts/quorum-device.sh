@@ -17,8 +17,8 @@ help() {
 usage: $program [--unpair]
 
 Makes this machine the quorum device of the cluster $cluster. It installs corosync-qnetd from the bundles if it is
-missing, and starts it. Root on the nodes can then log in here, until apply has fetched a certificate.
-A corosync-qnetd that runs already is not changed.
+missing, and starts it. Root on the nodes can then log in here, until apply has fetched a certificate,
+and at most for three days. A corosync-qnetd that runs already is not changed.
   --unpair  end that login now
 Exit codes: 0 done; 1 refused or failed; 2 usage error; 3 stopped, and to be run again.
 END
@@ -98,7 +98,7 @@ fi
 show "This starts corosync-qnetd for the cluster $cluster on TCP port $port."
 ! has_firewalld || show "It opens that port in firewalld."
 [ -z "$subnets" ] || show "Root on the nodes can then log in here, with a key in $authorized. That ends when apply has \
-fetched a certificate, or with --unpair."
+fetched a certificate, with --unpair, or after three days."
 has_address || show "The nodes look for it at $address, which is no address of this machine."
 await_yes
 [ -z "$subnets" ] || ask_key "Type the key that \"next.sh --pair\" shows on a node: " ""
@@ -106,7 +106,9 @@ is_installed || install_qnetd || exit 1
 start_qnetd || die "corosync-qnetd does not answer on port $port; see above, and \"journalctl -u corosync-qnetd\""
 ! has_firewalld || { firewall-cmd --quiet --add-port="$port/tcp" &&
 	firewall-cmd --quiet --permanent --add-port="$port/tcp"; } || die "firewalld does not open port $port"
-[ -z "$subnets" ] || allow_login "$(say "$key" | arbiter_key -)" "$subnets" ||
+# The certificate may come in a way that does not end the login.
+[ -z "$subnets" ] || { expiry=$(date -d '+3 days' +%Y%m%d%H%M) &&
+	allow_login "$(say "$key" | arbiter_key -)" "$subnets" ",expiry-time=\"$expiry\""; } ||
 	die "the login cannot be set up; see above"
 say ""
 show "corosync-qnetd runs. Any other firewall must let the nodes reach TCP port $port${subnets:+ and sshd} here. Now \

@@ -30,13 +30,15 @@ find_arbiter() { # directory
 	) && arbiter_login=found
 }
 
+warn_of_login() { warn "the login to $arbiter may still be open. To end it, run \"sh quorum-device.sh --unpair\" there"; }
 # Nodes that come later get the certificate from the others, so the login ends once it is signed.
 leave_arbiter() { # that directory, apply's exit code
 	if [ "$arbiter_login" = found ] && has_certificate; then
 		(identity=$1/arbiter && log_in "$arbiter" "$arbiter_address" "$identity/host" \
 			"{ $(revocation); } && rm -f $login/key $login/id") && rm -f "$login/arbiter" ||
-			warn "root here can still log in to $arbiter. To end that, run \"sh quorum-device.sh --unpair\" there"
+			warn_of_login
 	elif [ "$arbiter_login" = missing ] && has_certificate; then
+		[ ! -e "$login/arbiter" ] || warn_of_login
 		rm -f "$login/arbiter"
 	elif [ "$arbiter_login" = missing ] && [ "$2" = 1 ]; then
 		advise_arbiter

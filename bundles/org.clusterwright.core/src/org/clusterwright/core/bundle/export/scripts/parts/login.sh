@@ -28,13 +28,13 @@ arbiter_key() { derive "$1" arbiter | sha256sum | cut -c 1-64; } # file with the
 revocation() { say "[ ! -f $authorized ] || sed -i --follow-symlinks '/ clusterwright-next@$cluster\$/d' $authorized"; }
 revoke_login() { sh -c "$(revocation)"; }
 # Whoever has seen the short key must also be on one of these subnets.
-allow_login() { # the short key, subnets
+allow_login() { # the short key, subnets, more options for sshd
 	(umask 077 && mkdir -p "$login" "${authorized%/*}") || return
 	record "$login/node" "$node"
 	record "$login/key" "$1"
 	write_private_key "$login/key" "$login/id.new" && public=$(ssh-keygen -y -f "$login/id.new") && revoke_login || return
 	[ -z "$(tail -c 1 $authorized 2> /dev/null)" ] || say "" >> $authorized
-	(umask 077 && say "from=\"$2\" ${public% } clusterwright-next@$cluster" >> $authorized) || return
+	(umask 077 && say "from=\"$2\"${3-} ${public% } clusterwright-next@$cluster" >> $authorized) || return
 	! command -v restorecon > /dev/null || restorecon -R "${authorized%/*}"
 	sync $authorized "$login/id.new" && mv -f "$login/id.new" "$login/id"
 }
