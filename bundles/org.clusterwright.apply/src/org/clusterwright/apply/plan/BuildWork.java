@@ -20,6 +20,7 @@ import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.formats.setup.BuildSteps;
+import org.clusterwright.formats.setup.WorkloadSteps;
 import org.clusterwright.model.text.WordList;
 
 /** Plans the build steps that follow a node's packages and files: it runs them, checks them or names them. */
@@ -135,10 +136,12 @@ final class BuildWork {
 	/**
 	 * What stops the apply until a person has done it, with its section of the runbook. Work that was undone before,
 	 * and that this change does not touch, is only a warning: it must not keep a running cluster from being changed.
+	 *
+	 * @param isLate whether the nodes have restarted with their new files
 	 */
-	Map<Action, String> checks() {
+	Map<Action, String> checks(boolean isLate) {
 		Map<Action, String> checks = new LinkedHashMap<>();
-		for (BuildStep step : steps.all()) {
+		for (BuildStep step : steps.all().stream().filter(step -> awaitsRestart(step) == isLate).toList()) {
 			// Setting up a node can undo a step.
 			List<String> undone = nodes(step).stream().filter(node -> state.undone(step).containsKey(node)
 					|| added.contains(node) && state.hasAnswered(step, node))
@@ -156,6 +159,12 @@ final class BuildWork {
 			}
 		}
 		return checks;
+	}
+
+	/** A running node gets a new multipath name only with its restart. */
+	private boolean awaitsRestart(BuildStep step) {
+		return step.id().startsWith(WorkloadSteps.WWID) && files.stream()
+				.anyMatch(file -> file.path().equals("/etc/multipath.conf") && !added.contains(file.node()));
 	}
 
 	private boolean isTouched(BuildStep step, String node) {

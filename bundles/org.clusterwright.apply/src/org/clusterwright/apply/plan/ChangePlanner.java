@@ -228,6 +228,9 @@ public final class ChangePlanner {
 		sbd.addSteps();
 		addRestarts(restarting, hosts);
 		sbd.addStepAfterRestarts();
+		if (order != Order.NODES_LAST) {
+			setup.addChecksAfterRestarts();
+		}
 		new SiteWork(draft).addLogins();
 		membership.addForget(forecast);
 		addStorageAndResources(fencing);
@@ -241,6 +244,7 @@ public final class ChangePlanner {
 		storage.addRemovals();
 		if (order == Order.NODES_LAST) {
 			outages.addRolling(restarting, List.of());
+			setup.addChecksAfterRestarts();
 		}
 		firewall.close();
 		hosts.addLast();

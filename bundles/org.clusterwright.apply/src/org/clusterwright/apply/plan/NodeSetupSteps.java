@@ -191,7 +191,16 @@ final class NodeSetupSteps {
 		}
 		work.addSteps();
 		QuorumCertificates.add(draft, setUp);
-		Map<Action, String> checks = work.checks();
+		addChecks(work.checks(false));
+	}
+
+	void addChecksAfterRestarts() {
+		if (!draft.isSimulated() && draft.design().manages(ManagedPart.SYSTEM)) {
+			addChecks(work.checks(true));
+		}
+	}
+
+	private void addChecks(Map<Action, String> checks) {
 		if (!checks.isEmpty()) {
 			checks.keySet().forEach(draft.step(StepKind.CHECK, "Check what is set up by hand")
 					.note((draft.isOffline() ? "Go on only if" : "Apply stops here unless")

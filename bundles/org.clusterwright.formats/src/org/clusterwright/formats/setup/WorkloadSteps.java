@@ -45,6 +45,8 @@ public final class WorkloadSteps {
 	public static final String HAPROXY_CFG = "/etc/haproxy/haproxy.cfg";
 	public static final String CHECK_HAPROXY = "haproxy -c -f " + HAPROXY_CFG;
 	private static final String OCF_FUNCTIONS = "/usr/lib/ocf/lib/heartbeat/ocf-shellfuncs";
+	/** The start of the IDs of the steps that compare a multipath disk. */
+	public static final String WWID = "wwid-";
 	private static final String WWID_TEST = "uuid=$(dmsetup info -c --noheadings -o uuid -- %1$s 2> /dev/null) || "
 			+ "exit 1; echo %1$s \"is the LUN ${uuid#mpath-}\"; case $uuid in %2$s) ;; *) exit 1 ;; esac";
 
@@ -161,7 +163,7 @@ public final class WorkloadSteps {
 		users.forEach((device, nodes) -> {
 			String name = device.substring(device.lastIndexOf('/') + 1);
 			String wanted = wwids.containsKey(device) ? ShellWords.quote("mpath-" + wwids.get(device)) : "?*";
-			steps.add(new BuildStep("wwid-" + name.replaceAll("[^\\w.-]", "_"), Phase.SERVICES, Handling.COMPARE,
+			steps.add(new BuildStep(WWID + name.replaceAll("[^\\w.-]", "_"), Phase.SERVICES, Handling.COMPARE,
 					List.copyOf(nodes), "The shared disks").withTest(WWID_TEST.formatted(ShellWords.quote(name), wanted)));
 		});
 	}
