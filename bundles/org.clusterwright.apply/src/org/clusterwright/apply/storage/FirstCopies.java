@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
+import org.clusterwright.apply.nodes.CommandFailure;
 import org.clusterwright.apply.nodes.NodeShell;
 import org.clusterwright.apply.nodes.Refusal;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -29,7 +30,10 @@ public record FirstCopies(StreamingScript script, List<String> nodes, String hos
 			+ "PostgreSQL database\", which takes a password from you. Then apply again.";
 
 	/** @param identifier empty without a database */
-	private record Copy(boolean isUsed, boolean hasPassword, String identifier) {
+	private record Copy(boolean isUsed, boolean hasPassword, boolean isCopy, String identifier) {
+		boolean isOf(String source) {
+			return isCopy && identifier.equals(source);
+		}
 	}
 
 	@Override
@@ -61,14 +65,24 @@ public record FirstCopies(StreamingScript script, List<String> nodes, String hos
 			throw new Refusal(RefusalCode.STORAGE, source() + " has no database in " + script.data() + ". " + BY_HAND);
 		}
 		for (String node : standbys()) {
-			if (copies.get(node).isUsed() && !copies.get(node).identifier().equals(identifier)) {
+			if (copies.get(node).isUsed() && !copies.get(node).isOf(identifier)) {
 				throw new Refusal(RefusalCode.STORAGE, script.data() + " on " + node + " has data, and is no copy of "
 						+ "the database on " + source() + ". If you do not want it, move it aside. Otherwise, move "
 						+ "it to " + source() + ". Then apply again.");
 			}
 		}
-		boolean isCopied = copies.values().stream()
-				.allMatch(copy -> copy.hasPassword() && copy.identifier().equals(identifier));
+		try {
+			copy(site, identifier, copies.values().stream().allMatch(Copy::hasPassword)
+					&& standbys().stream().allMatch(node -> copies.get(node).isOf(identifier)));
+		} catch (CommandFailure failure) {
+			// Clients must not write to a server that the cluster does not manage.
+			site.run(source(), call("stop"));
+			throw failure;
+		}
+		site.run(source(), call("stop"));
+	}
+
+	private void copy(Site site, String identifier, boolean isCopied) throws IOException {
 		if (!isCopied) {
 			site.run(source(), call("primary"));
 			new PafPassword(source(), standbys(), call("saved_password"), call("take_password")).perform(site);
@@ -76,18 +90,18 @@ public record FirstCopies(StreamingScript script, List<String> nodes, String hos
 		for (String node : standbys()) {
 			site.run(node, call("standby " + ShellWords.quote(host) + " " + identifier));
 		}
-		site.run(source(), call("stop"));
 	}
 
 	private Copy look(Site site, String node) throws IOException {
 		NodeShell.Result result = site.query(node, call("look"));
 		String answer = result.output().strip();
-		if (!result.isOk() || !answer.matches("(none|objects|tables) (password|-)( \\d+)?")) {
+		if (!result.isOk() || !answer.matches("(none|objects|tables) (password|-) (copy|-)( \\d+)?")) {
 			throw new Refusal(RefusalCode.UNSEEN, "The database on " + node + " cannot be judged: "
 					+ result.lastWords());
 		}
 		String[] words = answer.split(" ");
-		return new Copy(!words[0].equals("none"), words[1].equals("password"), words.length > 2 ? words[2] : "");
+		return new Copy(!words[0].equals("none"), words[1].equals("password"), words[2].equals("copy"),
+				words.length > 3 ? words[3] : "");
 	}
 
 	/** pg_basebackup leaves a backup_label, which the server renames when it starts. */

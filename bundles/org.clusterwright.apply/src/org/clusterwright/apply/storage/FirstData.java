@@ -291,8 +291,9 @@ record FirstData(StorageSite site, Optional<DataSteps> data) {
 			return;
 		}
 		String name = service.name().value();
-		site.changes().add("Create the database of " + name, database.streaming().isEmpty() ? Kind.CREATE : Kind.FILL,
-				service.name().origin(), nodes,
+		// After a change of pgdata, the service would get an empty database in place of its own.
+		Kind kind = database.streaming().isEmpty() || site.managed().hasAnyPostgres() ? Kind.CREATE : Kind.FILL;
+		site.changes().add("Create the database of " + name, kind, service.name().origin(), nodes,
 				node -> database.creation().stream().filter(step -> step.nodes().contains(StorageSite.name(node)))
 						.map(RunbookStep::lines).flatMap(List::stream).map(line -> line + " || exit 1").toList());
 		database.streaming().map(script -> new FirstCopies(script, nodes.stream().map(StorageSite::name).toList(),

@@ -56,6 +56,10 @@ final class ManagedStorage {
 		return parameters.stream().anyMatch(p -> p.startsWith("config=") && p.endsWith("/" + name + ".xml"));
 	}
 
+	boolean hasAnyPostgres() {
+		return hasPostgres;
+	}
+
 	/** {@code data} is the data directory, which a resource need not state. */
 	boolean hasPostgres(String data) {
 		return parameters.contains("pgdata=" + data)

@@ -115,7 +115,8 @@ record PostgresData(RunbookCluster site, DocumentBuilder out, EffectiveResource 
 		String data = ShellWords.quote(data());
 		List<String> lines = new ArrayList<>();
 		mount().ifPresent(m -> lines.add("mountpoint " + ShellWords.quote(m.point().value())));
-		lines.add("install -d -o postgres -g postgres -m 700 " + data);
+		// A database that is there may belong to another account.
+		lines.add((value("pgdba", "postgres").equals("postgres") ? "" : "test -f " + data + "/PG_VERSION || ") + "install -d -o postgres -g postgres -m 700 " + data);
 		lines.addAll(DatabasePrograms.of(site, defined).initPostgres(data, mount().map(m -> ShellWords.quote(m.point().value())).orElse(data)));
 		lines.add("test -f " + data + "/PG_VERSION || " + lines.removeLast());
 		withClients().ifPresent(service -> lines.addAll(admitClients(site, service, data)));

@@ -5,10 +5,13 @@ role=$user
 staged=$datadir.first-copy
 die() { echo "$*" >&2; exit 1; }
 
+# Clones of one machine have the same identifier too, but have gone their own ways.
+is_copy() { is_standby || ls "$datadir"/backup_label* > /dev/null 2>&1; }
+
 # Prints the reason if nothing can be said.
 look() {
 	! why_unknown | grep . || exit 1
-	echo "$(content) $(if [ -s "$home/.pgpass" ]; then echo password; else echo -; fi) $(identifier)"
+	echo "$(content) $([ -s "$home/.pgpass" ] && echo password || echo -) $(is_copy && echo copy || echo -) $(identifier)"
 }
 
 admit_standbys() {
@@ -45,13 +48,13 @@ primary() {
 		SET synchronous_commit = local;
 		SET password_encryption = 'scram-sha-256';
 		SELECT 'CREATE ROLE "$role"' WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = '$role') \gexec
-		ALTER ROLE "$role" LOGIN REPLICATION PASSWORD '$(echo "$password" | sed "s/\\\\\(.\)/\1/g; s/'/''/g")';
+		ALTER ROLE "$role" LOGIN REPLICATION PASSWORD '$(printf '%s\n' "$password" | sed "s/\\\\\(.\)/\1/g; s/'/''/g")';
 	END
 }
 
 # The copy arrives beside the package's database, which is moved aside once the copy is whole.
 standby() { # the primary's host name and system identifier
-	if [ "$(identifier)" != "$2" ]; then
+	if [ "$(identifier)" != "$2" ] || ! is_copy; then
 		! is_running || die "PostgreSQL runs outside the cluster; stop it, and apply again"
 		refuse_if "$(why_unknown)$(why_not_target)"
 		[ "$(content)" = none ] || die "$datadir has data of its own"

@@ -62,6 +62,17 @@ class FirstCopiesTest {
 	}
 
 	@Test
+	void aCloneOfTheSameMachineIsNoCopy() throws IOException {
+		try (PafNodes nodes = new PafNodes(kept, 2)) {
+			nodes.output("node1", "tar -cf /run/clone.tar -C $data .");
+			nodes.output("node2", "rm -r $data/*; tar -xf /run/clone.tar -C $data");
+			nodes.output("node1", TABLE);
+			copies(nodes, "replicator").perform(nodes);
+			assertEquals("42", nodes.output("node2", "ctl start; sql 'TABLE t'"));
+		}
+	}
+
+	@Test
 	void aPasswordThatTheRoleHasIsKeptAndAskedFor() throws IOException {
 		try (PafNodes nodes = new PafNodes(kept, 2)) {
 			nodes.output("node1", "ctl start; sql \"ALTER ROLE postgres PASSWORD 'mine'\"; ctl stop");
