@@ -169,7 +169,10 @@ public final class CibSecrets {
 			if (isSecret(element, attribute) && !value.isEmpty()) {
 				values.add(value);
 			}
-			values.addAll(parts(parameter(element, attribute), value));
+			// The first word of a passphrase would be hidden in every sentence, which gives it away.
+			if (!Secrets.isPassword(parameter(element, attribute), value) || !values.contains(value)) {
+				values.addAll(parts(parameter(element, attribute), value));
+			}
 		}));
 		return values;
 	}

@@ -78,9 +78,10 @@ public record NodeSecrets(NodeMask mask) {
 	private void learn(Pair pair, List<Pair> designed) {
 		if (Secrets.isPassword(pair.name(), pair.value())) {
 			mask.add(pair.value());
+		} else {
+			PasswordFinder.inValue(pair.name(), pair.value())
+					.forEach(part -> mask.add(pair.value().substring(part.start(), part.end())));
 		}
-		PasswordFinder.inValue(pair.name(), pair.value())
-				.forEach(part -> mask.add(pair.value().substring(part.start(), part.end())));
 		designed.stream().filter(other -> other.name().equals(pair.name()))
 				.forEach(other -> CibSecrets.valuesIn(other.value(), pair.value()).values().forEach(mask::add));
 	}

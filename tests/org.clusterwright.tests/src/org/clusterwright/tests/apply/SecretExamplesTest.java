@@ -100,6 +100,14 @@ class SecretExamplesTest {
 	}
 
 	@Test
+	void theFirstWordOfAPassphraseIsNoPasswordOfItsOwn() {
+		CibElement cib = CibElement.parse("<cib><configuration><resources><primitive id='p'><instance_attributes "
+				+ "id='i'><nvpair id='n' name='password' value='not for you'/></instance_attributes></primitive>"
+				+ "</resources></configuration></cib>").orElseThrow();
+		assertEquals(Set.of("not for you"), new CibSecrets(cib, Optional.empty()).values(cib));
+	}
+
+	@Test
 	void inRawTextAndItsDiff() {
 		Design design = SimulatedCluster.design(PLAIN.formatted("raw /etc/app at file '''" + each("%s=%s") + "'''"));
 		assertOnlyPasswordsHidden(design.textWithoutPasswords());
