@@ -11,7 +11,9 @@ from apply.kills import await_nodes
 from cluster import PATIENCE, expect
 from offline_site import AGAIN, FIRST, PASSPHRASE, SECOND, Visit, paired_site
 
-MOST_LINES = 12
+MOST_LINES = 40
+# So that the kills fall into the way back too.
+MOST_IN_A_CHANGE = 10
 LONGEST_DELAY = 1.0
 KILLED = -1
 
@@ -43,7 +45,7 @@ def finish(visit: Visit, node: str, options: str, dice: random.Random, most: int
     kills = 0
     before = visit.boots()
     while True:
-        code, said = run(visit, node, options, dice if kills < most else None)
+        code, said = run(visit, node, options, dice if kills < min(most, MOST_IN_A_CHANGE) else None)
         if code == 0:
             break
         expect(code in (KILLED, AGAIN), f"the run has ended with {code}:\n{said}")
