@@ -172,7 +172,8 @@ public record Delivery(ParsedDesign design, Plan plan, Optional<BundledChange> c
 		boolean hasNext = cluster().stack().name().family() == StackFamily.PACEMAKER;
 		String command = hasNext ? "sh next.sh" : "sh install.sh --dry-run";
 		if (change.isEmpty()) {
-			return "Open runbook.html in the bundle, which explains each step.\n"
+			return (hasNext ? "Copy the folder " + cluster().name().value() + "-site beside it.\n" : "")
+					+ "Open runbook.html in the bundle, which explains each step.\n"
 					+ "On each node, run as root in the bundle's folder: " + command;
 		}
 		return "Open change.html in the bundle, which explains each step."

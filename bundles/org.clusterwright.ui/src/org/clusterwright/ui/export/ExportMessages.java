@@ -39,6 +39,7 @@ public final class ExportMessages extends NLS {
 	public static String noSystem;
 	public static String noSystemYet;
 	public static String ofCluster;
+	public static String ofSite;
 	public static String ofNode;
 	public static String offline;
 	public static String online;

@@ -90,6 +90,8 @@ final class ExportedDialog extends AreaDialog {
 			new TableItem(table, SWT.NONE)
 					.setText(new String[] {archive.name(), contents.apply(archive), size(archive.size())});
 		}
+		written.site().ifPresent(site -> new TableItem(table, SWT.NONE)
+				.setText(new String[] {site.name(), ExportMessages.ofSite, size(site.size())}));
 		for (TableColumn column : table.getColumns()) {
 			column.pack();
 		}
@@ -123,7 +125,8 @@ final class ExportedDialog extends AreaDialog {
 
 	/** As sha256sum prints and checks them. */
 	private void copy() {
-		String text = written.archives().stream().map(a -> a.sha256() + "  " + a.name() + "\n").collect(Collectors.joining());
+		String text = written.archives().stream().map(a -> a.sha256() + "  " + a.name() + "\n").collect(Collectors.joining())
+				+ written.site().map(site -> site.sha256() + "  " + site.name() + "/SHA256SUMS\n").orElse("");
 		Clipboard clipboard = new Clipboard(getShell().getDisplay());
 		try {
 			clipboard.setContents(new Object[] {text}, new Transfer[] {TextTransfer.getInstance()});
