@@ -106,6 +106,17 @@ class QuorumDeviceScriptTest {
 	}
 
 	@Test
+	void aHostWithoutThePackageInstallsOnlyThatAndKeepsNoBundle() throws IOException {
+		export("tls off");
+		site.shell("sed -i /coroqnetd/d n40/etc/passwd");
+		site.standIn("dpkg-query", "[ ! -e ~/installed ] || printf installed");
+		site.standIn("apt-get", "case $* in *-qy*' install corosync-qnetd') touch ~/installed ;; esac");
+		// With a policy of the administrator's, the script writes none of its own.
+		site.run(HOST, "mount -t tmpfs sbin /usr/sbin && touch /usr/sbin/policy-rc.d && " + SCRIPT, "yes\n").assertOk();
+		site.shell("[ -e installed ] && rmdir n40/var/tmp");
+	}
+
+	@Test
 	void withoutTlsNobodyMayLogIn() throws IOException {
 		export("tls off");
 		assertSays(0, "corosync-qnetd runs", site.run(HOST, SCRIPT, "yes\n"));

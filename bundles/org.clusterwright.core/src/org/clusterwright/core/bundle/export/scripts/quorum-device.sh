@@ -50,7 +50,9 @@ install_qnetd() (
 		bundle=$base/$node
 		trap 'rm -rf "$base"' EXIT
 		trap 'exit 1' HUP INT TERM
-		(unpack_bundle) && umask 022 && sh "$bundle/steps/02-packages.sh" --yes corosync-qnetd < /dev/null
+		step=$bundle/steps/02-packages.sh
+		# The step's line "here" would refuse any machine but a node.
+		(unpack_bundle) && umask 022 && sh -c "$(sed '/^here$/d' "$step")" "$step" --yes corosync-qnetd < /dev/null
 	}
 )
 is_installed() { command -v corosync-qnetd-tool > /dev/null && getent passwd coroqnetd > /dev/null; }
