@@ -7,11 +7,12 @@ record LoggedChanges(IncidentTimeline timeline) {
 	/** Work whose end is not logged is taken to have died by then. */
 	private static final long LONGEST_MILLIS = 3_600_000;
 
-	/** The line that began the work which was under way. */
+	/** The line that began the work which was under way. Killed work logs no end, but is over once the next begins. */
 	Optional<Logged> at(long time) {
 		return timeline.between(time - LONGEST_MILLIS, time + IncidentTimeline.MOMENT, "operator-began")
+				.max(Logged.ORDER)
 				.filter(begin -> timeline.between(begin.time(), time - IncidentTimeline.MOMENT, "operator-ended")
-						.noneMatch(end -> end.word("entry").equals(begin.word("entry")))).max(Logged.ORDER);
+						.noneMatch(end -> end.word("entry").equals(begin.word("entry"))));
 	}
 
 	static String describe(Logged begin) {

@@ -173,6 +173,20 @@ class MoreInputTest {
 	}
 
 	@Test
+	void workThatWasKilledIsOverOnceTheNextHasBegun() throws IOException {
+		String entry = "node1 clusterwright[7]: Entry ";
+		List<List<String>> logs = VerdictPropertiesTest.logs("incidents/four-faults").stream()
+				.map(log -> log.stream().flatMap(line -> !line.contains("Client stonith_admin") ? Stream.of(line)
+						: Stream.of(at(time(line).minusSeconds(40), entry + "3 by root@desk begins: rollback"),
+								at(time(line).minusSeconds(35), entry + "4 by root@other begins: rollback"),
+								at(time(line).minusSeconds(30), entry + "4 by root@other ends as done: rollback"),
+								line)).toList()).toList();
+		assertEquals(List.of(), judge(logs).verdicts().stream().filter(verdict -> verdict.kind().equals("requested"))
+				.map(verdict -> verdict.cause() + verdict.course().outcome()).filter(text -> text.contains("root@desk"))
+				.toList());
+	}
+
+	@Test
 	void bothHalvesOfASplitAreOneIncident() throws IOException {
 		String silent = "corosync[8]:   [TOTEM ] A processor failed, forming new configuration.";
 		String lost = "pacemaker-controld[9]:  notice: Node %s state is now lost";
