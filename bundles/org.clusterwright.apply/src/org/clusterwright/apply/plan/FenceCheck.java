@@ -14,8 +14,14 @@ import org.clusterwright.core.document.DocumentBuilder;
 
 /** Asks fence devices whether the running nodes are on. Nothing is switched. */
 record FenceCheck(List<Query> queries) implements Action {
-	/** @param nodes those that ask */
-	record Query(FenceQuery device, List<String> nodes) {
+	/**
+	 * @param nodes     those that ask
+	 * @param isChanged whether the cluster has this device with other settings
+	 */
+	record Query(FenceQuery device, List<String> nodes, boolean isChanged) {
+		Query changing(boolean changes) {
+			return new Query(device, nodes, changes);
+		}
 	}
 
 	@Override
@@ -41,8 +47,10 @@ record FenceCheck(List<Query> queries) implements Action {
 		boolean isFirst = node.equals(query.nodes().getFirst());
 		FenceQuery.Verdict verdict = query.device().ask(node, isFirst, script -> site.query(node, script));
 		if (verdict.result() == FenceQuery.Result.FAILED) {
-			throw new Refusal(RefusalCode.FENCING,
-					"the fence device " + verdict.text() + ". To go on while it is broken, use "
+			throw new Refusal(RefusalCode.FENCING, "the fence device " + verdict.text()
+					+ (query.isChanged() ? ". It was asked with the settings and the password of this change, which "
+							+ "differ from the cluster's. Only if it is broken with those too, use "
+							: ". To go on while it is broken, use ")
 					+ AdvisedOption.WITHOUT.with(query.device().toString()));
 		}
 		if (verdict.result() == FenceQuery.Result.UNKNOWN && isFirst) {

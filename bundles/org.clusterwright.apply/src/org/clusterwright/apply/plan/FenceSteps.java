@@ -73,7 +73,7 @@ public final class FenceSteps {
 			} else if (users.isEmpty() || device.needsFencer() || NEEDS_CLUSTER.matcher(device.agent()).matches()) {
 				unchecked.add(device.id());
 			} else {
-				(isReady ? early : late).add(query(device, Optional.empty(), users));
+				(isReady ? early : late).add(query(device, Optional.empty(), users).changing(old.isPresent()));
 			}
 		}
 	}
@@ -109,7 +109,7 @@ public final class FenceSteps {
 		List<String> running = draft.unames(draft.nodes());
 		List<String> joined = draft.unames(draft.nodes().stream().filter(this::hasJoined).toList()).stream()
 				.filter(uname -> live.filter(old -> old.plugs(uname).equals(device.plugs(uname))).isPresent()).toList();
-		return new FenceCheck.Query(new FenceQuery(device, Scripts.print(input), running, joined), users);
+		return new FenceCheck.Query(new FenceQuery(device, Scripts.print(input), running, joined), users, false);
 	}
 
 	/** With addresses for names, since a change to the hosts file is a change to fencing. */

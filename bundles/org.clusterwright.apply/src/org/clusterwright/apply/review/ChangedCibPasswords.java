@@ -23,7 +23,7 @@ import org.clusterwright.model.text.XmlEscape;
 
 /**
  * Finds the parameters of the CIB that a plan gives a password they had before. No file of ours has the value of a
- * secret in the CIB, but Pacemaker keeps about the last hundred versions. Fence devices are left out, since a plan
+ * secret in the CIB, but Pacemaker keeps about the last hundred versions. Fence devices are left out if the plan
  * tries their passwords on the device.
  */
 final class ChangedCibPasswords {
@@ -61,7 +61,8 @@ final class ChangedCibPasswords {
 		List<Parameter> changed = new ArrayList<>();
 		for (CibElement pair : template.all("nvpair").toList()) {
 			CibElement owner = pair.parent().parent();
-			if (!OWNERS.contains(owner.tag()) || owner.isFenceDevice() || !now.containsKey(owner.id())) {
+			boolean isTried = owner.isFenceDevice() && !draft.state().without().contains(owner.id());
+			if (!OWNERS.contains(owner.tag()) || isTried || !now.containsKey(owner.id())) {
 				continue;
 			}
 			String name = pair.get("name");
