@@ -29,6 +29,8 @@ import org.clusterwright.model.secrets.StandIns;
  */
 final class HandEdits {
 	private static final int MOST_LINES = 3;
+	private static final String EMPTY_CIB = "<cib><configuration><crm_config/><nodes/><resources/><constraints/>"
+			+ "</configuration></cib>";
 
 	private final Draft draft;
 	private final Optional<JournalEntry> last;
@@ -42,8 +44,11 @@ final class HandEdits {
 		planned = cib.map(CibChanges::toDesign).orElse(List.of());
 	}
 
-	/** @param applied the design that was applied last, and those of the applies that have not finished since */
-	List<Undone> undone(List<Design> applied) {
+	/**
+	 * @param applied    the design that was applied last, and those of the applies that have not finished since
+	 * @param isBuilding whether the cluster's first build has not ended, so that it may never have had what it lacks
+	 */
+	List<Undone> undone(List<Design> applied, boolean isBuilding) {
 		// The nodes' copy is what was loaded, also if this version generates something else from the same design.
 		Stream<String> copy = draft.currentMembers().stream().filter(_ -> draft.design().managesAll())
 				.flatMap(node -> draft.node(node).activeFile(Cib.PATH.text()).stream()).limit(1);
@@ -54,6 +59,10 @@ final class HandEdits {
 			sinceImport().ifPresent(undone::add);
 		} else {
 			List<Change> changes = inCib(bases);
+			if (isBuilding && !changes.isEmpty()) {
+				List<Change> present = cib.orElseThrow().to(CibElement.parse(EMPTY_CIB).orElseThrow());
+				changes.removeIf(change -> present.stream().noneMatch(element -> element.covers(change)));
+			}
 			if (!changes.isEmpty()) {
 				undone.add(new Undone(Undone.Kind.CIB, "changes made to the CIB by hand" + lastWrite(), writer(),
 						root("cib-last-written"), Change.texts(changes)));

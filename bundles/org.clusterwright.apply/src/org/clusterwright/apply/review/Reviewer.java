@@ -76,11 +76,13 @@ public final class Reviewer {
 		List<Recorded> journal = last.filter(entry -> !edits.isEmpty() || !entry.isComplete()).isEmpty() ? List.of()
 				: Journal.recent(shells, draft.members());
 		HandEdits handEdits = new HandEdits(draft, last);
-		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal)));
+		// An apply to a cluster that it has not built begins by recording the design that it has found.
+		boolean isFirst = proposal.state().appliedDesign().isEmpty();
+		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal),
+				isFirst && last.filter(entry -> !entry.isComplete()).isPresent()));
 		undone.addAll(LaterApplies.undone(language, journal, design, edits, this::isOwn));
 		ChangedPasswords passwords = new ChangedPasswords(draft);
 		undone.addAll(passwords.undone(shells, last.filter(this::isOwn).isPresent(), !edits.isEmpty()));
-		boolean isFirst = proposal.state().appliedDesign().isEmpty();
 		List<String> changes = new ArrayList<>(
 				isFirst ? firstChanges(edits, handEdits) : laterChanges(edits, handEdits));
 		changes.addAll(passwords.changes());

@@ -27,6 +27,7 @@ import org.clusterwright.apply.run.PlanRun;
 import org.clusterwright.apply.run.Proposal;
 import org.clusterwright.apply.state.JournalEntry;
 import org.clusterwright.apply.step.ChangePlan;
+import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.Review.Undone;
 import org.clusterwright.status.live.DesignNode;
 import org.clusterwright.tests.Designs;
@@ -276,6 +277,34 @@ class PlanReviewTest {
 		// The password had been changed before the user's own apply began.
 		archive("cib-3.raw", BEFORE, "db", "current");
 		assertEquals(Set.of(Consent.UNDONE_CHANGE), Consent.neededFor(planWith(text, "db", old)));
+	}
+
+	@Test
+	void aFenceDeviceThatIsNotAskedGetsNoOldPasswordUnnoticed() throws IOException {
+		start(TEXT);
+		record(1, "anna@desk", "", TEXT);
+		Files.writeString(Files.createDirectories(directory.resolve("archive")).resolve("cib-1.raw"), """
+				<primitive class="stonith" id="bmc_one" type="fence_ipmilan">
+				  <nvpair id="b" name="password" value="Old11"/>
+				</primitive>
+				""");
+		Proposal asked = cluster.plan(TEXT, _ -> Optional.of("Old11"));
+		assertEquals(Set.of(), Consent.neededFor(reviewed(asked, 0)));
+		Draft.Inputs found = asked.inputs();
+		Draft.Inputs without = new Draft.Inputs(found.design(), found.previous(),
+				found.state().leavingOut(List.of("bmc_one")), found.secrets(), false, false);
+		assertEquals(Set.of(Consent.UNDONE_CHANGE),
+				Consent.neededFor(reviewed(new Proposal("test", without, asked.result(), 0), 0)));
+	}
+
+	@Test
+	void whatAnUnfinishedBuildHasNotLoadedWasRemovedByNobody() throws IOException {
+		cluster = new SimulatedCluster(edited(TEXT, MAIL, ""), directory);
+		record(1, PlanRun.who(), "/mine.cluster", TEXT, JournalEntry.FAILED);
+		List.of("one", "two").forEach(node -> cluster.answer(node, "file " + SimulatedCluster.CIB,
+				design(TEXT).text(node, SimulatedCluster.CIB)));
+		answer("design", "");
+		assertEquals(List.of(), undone(plan(TEXT)));
 	}
 
 	private void recordOwnApply(String text) throws IOException {
