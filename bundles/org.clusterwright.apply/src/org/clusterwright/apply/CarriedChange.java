@@ -30,6 +30,11 @@ public final class CarriedChange {
 		return design.isStoredAs(changes.designOf(later, entry.number()));
 	}
 
+	/** Whether the cluster has neither of the two designs, so that the plan has more than was exported. */
+	public boolean findsOtherDesign() throws IOException {
+		return !history.isEmpty() && !has(history.getLast(), earlier) && !has(history.getLast(), later);
+	}
+
 	/** Whether the last thing that anybody has begun is to undo this change. */
 	private boolean isGoingBack() throws IOException {
 		if (history.isEmpty() || history.getLast().rollback() == 0 || !has(history.getLast(), earlier)) {

@@ -81,7 +81,15 @@ final class ApplyCommand extends Verb {
 		OptionalInt back = OptionalInt.empty();
 		if (!call.has(AGAIN)) {
 			CarriedChange change = new CarriedChange(session.changes(), earlier, later);
-			back = call.has(BACK) ? OptionalInt.of(change.rollback()) : change.resumedRollback();
+			if (call.has(BACK)) {
+				back = OptionalInt.of(change.rollback());
+			} else if (canBeUndone) {
+				back = change.resumedRollback();
+			}
+			if (change.findsOtherDesign()) {
+				call.warn("the cluster does not have the design that this change was exported from. The plan has all "
+						+ "that it differs in from the export's design");
+			}
 		}
 		if (back.isEmpty()) {
 			int exit = new ApplyDialog(session).run(later, 0, Optional.empty());

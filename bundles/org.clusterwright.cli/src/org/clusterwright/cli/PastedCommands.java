@@ -1,11 +1,13 @@
 package org.clusterwright.cli;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import org.clusterwright.core.imports.SshSource;
+import org.clusterwright.formats.ShellWords;
 import org.clusterwright.model.text.AdvisedCommand;
 
 import picocli.CommandLine.Model.OptionSpec;
@@ -26,6 +28,9 @@ record PastedCommands(String operand, Arguments arguments, Map<String, String> e
 	}
 
 	private String pasted(AdvisedCommand command) {
+		if (environment.containsKey(SCRIPT) && command.verb().equals("runbook")) {
+			return "more " + ShellWords.quote(Path.of(environment.get(SCRIPT)).resolveSibling("runbook.md").toString());
+		}
 		if (!environment.containsKey(SCRIPT) || WITHOUT_LOGIN.contains(command.verb())) {
 			return completed(command).line();
 		}

@@ -45,7 +45,7 @@ final class RollbackCommand extends Verb {
 							"the history has no earlier design to go back to"));
 			Design earlier = session.changes().earlierDesign(session.design(), history, number);
 			session.json().addProperty("rollback", number);
-			session.say("Going back to entry " + number + " of the history.");
+			session.say("Going back to entry " + number + " of the history. Passwords stay as they are.");
 			if (output.isPresent()) {
 				return PlanCommand.show(session, session.changes().plan(earlier, session.secrets(), number), output);
 			}

@@ -1,6 +1,7 @@
 package org.clusterwright.tests.states;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,6 +75,8 @@ class CarriedChangeTest {
 		give("apply firewall", Interruption.NONE);
 		give("apply nodes", Interruption.NONE);
 		assertRefuses("not the last one", () -> change("firewall").rollback());
+		assertTrue(change("firewall").findsOtherDesign());
+		assertFalse(change("nodes").findsOtherDesign());
 	}
 
 	@Test

@@ -25,6 +25,7 @@ usage: $program [--build] [--list] [OPTION...]
        $program [--back | --again] [--list] [OPTION...]
        $program --pair | --unpair | --join
        $program COMMAND [ARGUMENT...]
+       $program unseal FILE
 
 A build installs this node, reboots it, and pairs it with the others. On the last node, it then runs
 "clusterwright apply", with its options. A bundle with a change runs that at once, on a node or on a laptop.
@@ -58,6 +59,9 @@ require_own_node() {
 
 case " $commands " in *" ${1:--} "*) run_program "$@"; exit ;; esac
 case ${1-} in
+unseal)
+	find_program
+	exec "$launcher" "$@" ;;
 --pair | --unpair | --join)
 	[ $# = 1 ] || usage "$1 takes no argument"
 	require_own_node

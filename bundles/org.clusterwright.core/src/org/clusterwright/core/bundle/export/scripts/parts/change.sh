@@ -31,6 +31,7 @@ list_change() { # the program's arguments
 }
 
 make_change() { # options
+	case ${1--} in -*) ;; *) usage "unknown command $1" ;; esac
 	[ -f "$here/change.md" ] || die "this bundle has no change; export it with --since"
 	! has_option --list "$@" || { list_change "$@"; return; }
 	if [ ! -d "$here/back" ] && is_own_node; then
@@ -48,8 +49,9 @@ make_change() { # options
 	0 | 3) return $status ;;
 	4) say "The command is:$newline    $again"; return 3 ;;
 	*)
-		! is_member || [ -z "$strangers" ] || show "If a login has failed, run \"sh $program --pair\" on each node. To use \
-an account with sudo instead, add \"--user NAME\". Without logins, follow $here/change.html." >&2
+		! is_member || [ -z "$refusing" ] || show "If a login has failed, run \"sh $program --pair\" on each node. \
+Where that shows another key, first run it with --unpair. To use an account with sudo instead, add \"--user NAME\". \
+Without logins, follow $here/change.html." >&2
 		return $status ;;
 	esac
 }

@@ -33,10 +33,10 @@ print_host() { # name, address, file with its host key
 	END
 }
 
-# Writes an SSH configuration for all nodes, and sets $strangers to those without a login. During a change of addresses,
-# a node has either of its two.
+# Writes an SSH configuration for all nodes, and sets $strangers to those without a login. Those in $refusing have
+# answered. During a change of addresses, a node has either of its two.
 find_nodes() { # directory, the command that is to run
-	strangers='' first=:
+	strangers='' refusing='' first=:
 	# The change may move the nodes to another subnet.
 	[ "$2" != apply ] ||
 		first="sed -i --follow-symlinks '/ clusterwright-next@$cluster\$/s|^from=[^ ]*|from=\"$subnets\"|' $authorized"
@@ -51,6 +51,7 @@ find_nodes() { # directory, the command that is to run
 		else
 			strangers="$strangers $name"
 			warn "no login to $name: $(why_no_login "$1/seen")"
+			! why_no_login "$1/seen" | grep -q 'Permission denied\|another key' || refusing="$refusing $name"
 		fi
 		print_host "$name" "${found:-${addresses%% *}}" "$1/known_hosts" >> "$1/config"
 	done < "$here/next/nodes"

@@ -147,7 +147,7 @@ run_program() { # command, its arguments
 		fi ;;
 	esac
 	: > "$scratch/passphrase"
-	passphrase='' strangers=all
+	passphrase='' refusing=all
 	if is_paired && ! has_option '-F.*|--user|--password-file|--network' "$@"; then
 		find_nodes "$scratch" "$verb"
 		set -- "$@" -F "$scratch/config"
