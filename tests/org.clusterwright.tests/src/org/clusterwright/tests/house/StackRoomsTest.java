@@ -66,7 +66,7 @@ class StackRoomsTest {
 			// The exporter reads only Pacemaker.
 			"core.runbook.monitoring",
 			// Only those stacks have a CIB, and apt or dnf.
-			"core.bundle.packing.Collector", "core.bundle.packing.PacemakerNeeds",
+			"core.bundle.packing.Collector", "core.bundle.packing.PacemakerNeeds", "core.bundle.export.Arbiter",
 			// They ask for the guests of a CIB, and for a quorum device, of which other stacks have none.
 			"apply.walk.ResourceNeeds", "apply.plan.SiteDemands",
 			// The steps and the drift of a Pacemaker cluster.
