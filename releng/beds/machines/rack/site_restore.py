@@ -9,7 +9,7 @@ from trial import Trial
 
 BACKUP = "/root/saved.tar.gpg"
 # Reading the quorum device's certificates changes their database, so the copy in PKCS #12 stands for it.
-IDENTITY = """for path in /etc/corosync/authkey /etc/corosync/qdevice/net/nssdb/*.p12 /etc/drbd.d /etc/redis /etc/ssl/site
+IDENTITY = """cd /etc; for path in corosync/authkey corosync/qdevice/net/nssdb/*.p12 drbd.d redis ssl/site
 do [ ! -e $path ] || find $path -printf '%u %g %m %p\\n' -type f -exec sha256sum {} ';' | sort; done
 getent passwd redis; cibadmin --query --scope resources | sha256sum"""
 # Its ID is one that a package of the cluster would have drawn, so all later ones move up.

@@ -248,6 +248,10 @@ public final class ChangePlanner {
 		}
 		firewall.close();
 		hosts.addLast();
+		addLastSteps(files, fencing);
+	}
+
+	private void addLastSteps(FileSteps files, FenceSteps fencing) throws IOException {
 		files.addRest();
 		files.addReloads(cib);
 		upgrade.addSteps(forecast, fencing);

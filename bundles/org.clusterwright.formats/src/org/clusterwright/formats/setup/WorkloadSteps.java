@@ -164,7 +164,8 @@ public final class WorkloadSteps {
 			String name = device.substring(device.lastIndexOf('/') + 1);
 			String wanted = wwids.containsKey(device) ? ShellWords.quote("mpath-" + wwids.get(device)) : "?*";
 			steps.add(new BuildStep(WWID + name.replaceAll("[^\\w.-]", "_"), Phase.SERVICES, Handling.COMPARE,
-					List.copyOf(nodes), "The shared disks").withTest(WWID_TEST.formatted(ShellWords.quote(name), wanted)));
+					List.copyOf(nodes), "The shared disks")
+					.withTest(WWID_TEST.formatted(ShellWords.quote(name), wanted)));
 		});
 	}
 
