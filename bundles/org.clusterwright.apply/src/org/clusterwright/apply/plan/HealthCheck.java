@@ -25,6 +25,7 @@ import org.clusterwright.apply.step.Marks;
 import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.storage.StorageSteps;
 import org.clusterwright.model.text.WordList;
+import org.clusterwright.status.readers.CrmMon;
 
 /**
  * Refuses to change a cluster that is not whole and at rest, and to call one "as designed" whose services do not run.
@@ -90,6 +91,9 @@ final class HealthCheck {
 		if (!draft.state().hasMark(Marks.HELD)) {
 			report(idle, hasSteps);
 		}
+		if (!hasSteps) {
+			reportFenceDevices(monitor.report());
+		}
 		monitor.report().failCounts().stream().filter(count -> count.isAtThreshold() && idle.isEmpty())
 				.forEach(count -> draft.warn(count.resource() + " has failed on " + count.node()
 						+ ", and does not start there until it is cleaned up."));
@@ -116,6 +120,24 @@ final class HealthCheck {
 		causes.lines().forEach(line -> draft.refuse(RefusalCode.NOT_IN_SERVICE, line));
 		if (causes.mayPass()) {
 			draft.expectSettling();
+		}
+	}
+
+	/** Pacemaker no longer watches a device that has failed on every node, and it can hardly fence. */
+	private void reportFenceDevices(CrmMon report) {
+		for (CrmMon.Instance device : report.instances()) {
+			String id = device.id();
+			if (!device.isFenceDevice() || device.isDisabled() || draft.state().without().contains(id)) {
+				continue;
+			}
+			boolean runs = report.instances().stream().anyMatch(one -> one.id().equals(id) && one.isActive());
+			boolean hasFailed = report.failures().stream()
+					.anyMatch(failure -> failure.resource().equals(id) && failure.task().equals("start"));
+			if (hasFailed && !runs) {
+				draft.refuse(RefusalCode.NOT_IN_SERVICE, "The fence device " + id + " has failed, and runs on no node. "
+						+ "Check its address and password, and then run " + operate("cleanup", id) + ", or use "
+						+ AdvisedOption.WITHOUT.with(id) + ".");
+			}
 		}
 	}
 

@@ -13,8 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import org.clusterwright.apply.cib.CibElement;
+import org.clusterwright.apply.state.ClusterState;
 import org.clusterwright.apply.step.ChangePlan;
 import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +63,17 @@ class IdleServicesTest {
 		assertWarns(failed.plan(design(edited(NFS, "force-unmount yes", "force-unmount no"))),
 				"start of files_fs failed");
 		assertRefused(() -> failed.withCib(cib -> standby(cib, "2")).settled().plan(), "start of files_fs failed");
+	}
+
+	@Test
+	void aFenceDeviceThatHasFailedEverywhereIsRefusedUnlessThePlanGoesWithoutIt() throws IOException {
+		Answers failed = healthy.settled("--op-inject", "pdu1_start_0@node1.example.com=6", "--op-inject",
+				"pdu1_start_0@node2.example.com=6");
+		assertRefused(failed::plan, "The fence device pdu1 has failed", "--without pdu1");
+		assertTrue(refusedPlan(failed::plan).isOnlyUnwell());
+		assertAccepted(failed.plan(design(edited(NFS, "force-unmount yes", "force-unmount no"))));
+		ClusterState without = new ClusterState(failed.state().nodes(), Map.of(), List.of("pdu1"));
+		assertAccepted(new Answers(failed.design(), without, failed.shells()).plan());
 	}
 
 	@ParameterizedTest
