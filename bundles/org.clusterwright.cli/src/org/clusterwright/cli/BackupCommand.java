@@ -26,7 +26,7 @@ final class BackupCommand extends Verb {
 						+ "docs/run/backup.md.")
 				.option("-o", "BACKUP", "a file that does not exist yet (default: CLUSTER-DATE-TIME.tar.gpg)")
 				.with(Passphrase::addOption)
-				.option(ChangeSession.WITHOUT, "LIST", "go on without these nodes")
+				.repeatable(ChangeSession.WITHOUT, "LIST", "go on without these nodes")
 				.option("--leave-files", "LIST", "leave out these of your own files or directories")
 				.option(ChangeSession.SECRETS, "F", "values for the secrets that the nodes do not show")
 				.flag("--json", "print the result as one JSON object")

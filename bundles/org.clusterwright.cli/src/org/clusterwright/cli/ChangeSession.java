@@ -134,8 +134,8 @@ final class ChangeSession {
 	}
 
 	static List<String> without(Invocation call) throws IOException {
-		List<String> names = call.value(WITHOUT).map(list -> List.of(list.strip().split("\\s*,\\s*", -1)))
-				.orElse(List.of());
+		List<String> names = call.values(WITHOUT).stream()
+				.flatMap(list -> Stream.of(list.strip().split("\\s*,\\s*", -1))).distinct().toList();
 		if (names.contains("")) {
 			throw call.usageError(WITHOUT + " takes the names of nodes or fence devices, separated by commas");
 		}
@@ -319,7 +319,7 @@ final class ChangeSession {
 	}
 
 	static void addPlanningOptions(Syntax syntax) {
-		syntax.option("--without", "LIST", "go on without these nodes or fence devices, if the change is safe "
+		syntax.repeatable("--without", "LIST", "go on without these nodes or fence devices, if the change is safe "
 						+ "without them")
 				.option("--skip", "LIST", "neither check nor change these, separated by commas: macs, packages, "
 						+ "storage, system, dns, readiness, clients; or replicas, if you have checked those that "

@@ -78,7 +78,7 @@ final class Invocation implements AutoCloseable {
 
 	/** An exception to throw for a wrong command line. */
 	IOException usageError(String message) {
-		return new IOException(message + " (see \"clusterwright help " + name + "\")");
+		return new IOException(message + PastedCommands.seeHelp(name, environment()));
 	}
 
 	/** Reads designs for the stack that {@code --stack} names, whatever they say. */

@@ -82,7 +82,7 @@ public final class Main {
 			told = true;
 		} catch (UsageException e) {
 			boolean known = args.length > 0 && main.verbs.stream().anyMatch(v -> v.name().equals(args[0]));
-			streams.complain(e.getMessage() + " (see \"clusterwright help" + (known ? " " + args[0] : "") + "\")");
+			streams.complain(e.getMessage() + PastedCommands.seeHelp(known ? args[0] : "", streams.environment()));
 			exit = Verb.FAILED;
 		} catch (InvalidPathException e) {
 			streams.complain("invalid path: " + e.getInput());

@@ -89,8 +89,8 @@ final class OperateCommand extends Verb {
 				.option("--packages", "DIR", "update from this folder, which collect --updates has filled, and use no "
 						+ "repository")
 				.flag("--partial", "use that folder although it may lack some of a node's updates")
-				.option("--without", "LIST", "run a job although these nodes or fence devices are down; separate them "
-						+ "by commas")
+				.repeatable("--without", "LIST", "run a job although these nodes or fence devices are down; separate "
+						+ "them by commas")
 				.option("--discard", "NODE", "resolve a split brain by discarding the changes on this node")
 				.option("--break-lock", "ID", "first remove the lock that a crashed apply or job has left")
 				.option("--skip", "LIST", "do not check macs (the nodes' MAC addresses), readiness (that a node could "

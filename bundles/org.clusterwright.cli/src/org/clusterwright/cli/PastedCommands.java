@@ -18,6 +18,15 @@ record PastedCommands(String operand, Arguments arguments, Map<String, String> e
 	static final String SCRIPT = "CLUSTERWRIGHT_SCRIPT";
 	private static final Set<String> WITHOUT_LOGIN = Set.of("runbook", "show");
 
+	/** Ends a usage error. The verb may be empty. */
+	static String seeHelp(String verb, Map<String, String> environment) {
+		String word = verb.isEmpty() ? "" : " " + verb;
+		if (environment.containsKey(SCRIPT)) {
+			return " (see \"sh " + ShellWords.quote(environment.get(SCRIPT)) + word + " --help\")";
+		}
+		return " (see \"clusterwright help" + word + "\")";
+	}
+
 	String in(String message) {
 		return AdvisedCommand.replaced(message, command -> "\"" + pasted(command) + "\"");
 	}

@@ -24,6 +24,8 @@ list_change() { # the program's arguments
 	if [ $list = change ] && [ -d "$here/back" ] && is_member && is_paired; then
 		say "These steps are left now:"
 		(run_program plan)
+		listed=$?
+		[ $listed = 3 ] || return $listed
 	else
 		show "The steps are planned again for the cluster as it is, and shown before you are asked."
 	fi

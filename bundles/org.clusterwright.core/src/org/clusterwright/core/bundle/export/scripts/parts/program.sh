@@ -25,7 +25,8 @@ find_site() {
 		grep -qs " ${own%% *}\$" "$site/BUNDLES" || continue
 		case $(stat -L -c %u "$site") in 0 | "$user" | "$(stat -c %u "$here")") ;; *) continue ;; esac
 		[ ! -f "$here/SHA256SUMS.asc" ] || is_signed ||
-			die "the signature of $site cannot be checked. Put the signer's public key in /root/signer.gpg, or import it"
+			die "the signature of $site cannot be checked. Put the signer's public key in /root/signer.gpg, or import it." \
+				"If it is there, check that this node's clock is not behind"
 		return 0
 	done
 	site=''
