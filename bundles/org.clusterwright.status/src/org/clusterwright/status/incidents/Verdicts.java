@@ -85,9 +85,12 @@ public final class Verdicts {
 				.beside(ofLogs, evidenceSet.since, to)
 				.stream()
 				.filter(quote -> verdicts.stream().noneMatch(each -> each.quotes().contains(quote))).toList();
+		UnconnectedReplicas replicas = new UnconnectedReplicas(all.timeline, all.nodes, evidenceSet.statuses, to);
+		verdicts.addAll(replicas.verdictsBeside(verdicts));
 		new ConfigurationVerdicts(evidenceSet).addTo(verdicts);
-		List<String> standing = Stream.of(all.outOfService(last, to), all.endOfLogs(to), all.timeline.skews(),
-				statuses.summaries(), statuses.notChecked(), evidenceSet.live.map(Verdicts::now).stream())
+		List<String> standing = Stream.of(all.outOfService(last, to), replicas.sentences(), all.endOfLogs(to),
+				all.timeline.skews(), statuses.summaries(), statuses.notChecked(),
+				evidenceSet.live.map(Verdicts::now).stream())
 				.flatMap(sentences -> sentences).toList();
 		Diagnosis diagnosis = new Diagnosis(standing.isEmpty() && evidenceSet.saved.isPresent()
 				? List.of("Only configuration was given, so how the cluster runs is unknown.") : standing, verdicts,
