@@ -51,6 +51,11 @@ cp -a /usr/lib/ocf /usr/local/ocf
 mount --bind /usr/local/ocf /usr/lib/ocf
 cp -a /run/oracles/usr/lib/ocf/. /usr/lib/ocf
 agent() { script "/usr/lib/ocf/resource.d/site/$1" "[ \$1 != meta-data ] || exec echo '<resource-agent></resource-agent>'" "$2"; }
+# As resource-agents 4.17 describes it on EL.
+check_links() {
+  sed -i '/<parameters>/a<parameter name="check_link_status"><content type="string" default="true"/></parameter>' \
+    /usr/lib/ocf/resource.d/heartbeat/IPaddr
+}
 rule() { nft "add table inet t; add chain inet t in { type filter hook input priority 0; }; add rule inet t in $*"; }
 apache() {
   put "$PWD/conf" 'LoadModule mpm_event_module /usr/lib/apache2/modules/mod_mpm_event.so' 'ServerName a' \

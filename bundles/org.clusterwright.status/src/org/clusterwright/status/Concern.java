@@ -333,6 +333,9 @@ public enum Concern implements Identified {
 			"Found there: {words}.", "Unless that is meant to be so, repair it on {node}."),
 	CERTIFICATE_EXPIRES(Severity.WARNING, "A certificate of {resources} needs renewal on {node}",
 			"Found there: {words}.", "Renew it on every node, since a renewal job may work only on the active one."),
+	ADDRESS_STAYS_STOPPED(Severity.WARNING, "{resources} would not come back on {node} after a loss of its link",
+			"Found there: {words}. Its start fails without a link, and then only a cleanup lets it run there again.",
+			"Give it a failure-timeout. Or set check_link_status=false, which restarts it."),
 	NODE_DIFFERS(Severity.INFO, "{node} differs from the active node, perhaps harmlessly", "",
 			"Only a start on {node} shows whether that matters."),
 	DIFFERENCE(Severity.INFO, "{words}", "", "Only a start on {node} shows whether that matters.");

@@ -72,6 +72,7 @@ record ReadinessJudge(ClusterStatus status) {
 		return Stream.of(Gap.values()).filter(readiness::has).map(gap -> new Group(switch (gap) {
 		case LACKS -> hasOnlyOtherPasswords(readiness) ? Concern.PASSWORD_DIFFERS : Concern.START_LACKS;
 		case EXPIRES -> Concern.CERTIFICATE_EXPIRES;
+		case STAYS -> Concern.ADDRESS_STAYS_STOPPED;
 		case SILENT, UNASKED -> Concern.START_UNCHECKED;
 		case DIFFERS -> Concern.DIFFERENCE;
 		}, readiness.only(gap).words())).toList();

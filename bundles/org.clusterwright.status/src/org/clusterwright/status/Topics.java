@@ -43,7 +43,8 @@ record Topics(ClusterStatus status) {
 		case BOOT_UNSAFE, MACHINE_LACKS -> Stream.of(itself + found.means());
 		case START_UNCHECKED -> isSilent(node, name) ? Stream.of("silent " + node)
 				: Stream.of(itself, "device " + name);
-		case START_LACKS, PASSWORD_DIFFERS, CERTIFICATE_EXPIRES, UNIT_DEAD -> Stream.of(itself);
+		case START_LACKS, PASSWORD_DIFFERS, CERTIFICATE_EXPIRES, ADDRESS_STAYS_STOPPED, UNIT_DEAD ->
+			Stream.of(itself);
 		case NODE_DIFFERS -> Stream.of("differs " + node);
 		case DIFFERENCE -> Stream.of(itself + found.says());
 		case UNCHECKED, DEVICE_UNUSABLE -> Stream.of(itself, "device " + name);

@@ -85,6 +85,7 @@ public record StandbyCells(ClusterReadiness readiness, long minutes, Map<String,
 		case SILENT -> "no answer";
 		case LACKS -> "incomplete";
 		case EXPIRES -> "certificate";
+		case STAYS -> "needs its link";
 		case UNASKED -> "not checked";
 		case DIFFERS -> "differs";
 		};

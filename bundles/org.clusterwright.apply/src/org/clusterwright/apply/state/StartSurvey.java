@@ -48,7 +48,8 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 	}
 
 	public String doubts(ClusterReadiness answers) {
-		Predicate<Readiness> isOpen = answer -> answer.state() == Readiness.State.NOT_CHECKED;
+		Predicate<Readiness> isOpen = answer -> answer.state() == Readiness.State.NOT_CHECKED
+				&& !answer.remarks().stream().allMatch(remark -> remark.is(Readiness.Gap.STAYS));
 		Predicate<Readiness> lacks = answer -> answer.has(Readiness.Gap.LACKS) || answer.has(Readiness.Gap.EXPIRES);
 		List<String> parts = new ArrayList<>();
 		parts.add(sentences(answers, isOpen.and(lacks), "On %s, %s may not work: %s."));
@@ -84,7 +85,8 @@ public record StartSurvey(List<String> asked, Map<String, List<String>> targets,
 
 	private static List<String> warningWords(Stream<Readiness> answers) {
 		return answers.flatMap(answer -> answer.remarks().stream())
-				.filter(remark -> !remark.is(Readiness.Gap.UNASKED) && !remark.is(Readiness.Gap.DIFFERS))
+				.filter(remark -> !remark.is(Readiness.Gap.UNASKED) && !remark.is(Readiness.Gap.DIFFERS)
+						&& !remark.is(Readiness.Gap.STAYS))
 				.map(Readiness.Remark::words).distinct().toList();
 	}
 

@@ -4,12 +4,12 @@ import re
 from typing import Callable, Dict, List
 from xml.etree import ElementTree
 from ready_apache import apache, sourced
-from ready_base import BAD, OK, Answer, Unasked, Session, once, read
-from ready_cib import Cib
+from ready_base import BAD, OK, STAYS, UNKNOWN, Answer, Unasked, Session, once, read
+from ready_cib import Cib, is_on_for_agent
 from ready_databases import mariadb, postgres, redis
 from ready_files import located, need_account
 from ready_guests import need_container, need_guest
-from ready_inquiry import GUESS, LIKELY, NOTE, SURE, Inquiry, answer_to, question, words_of
+from ready_inquiry import GUESS, HINT, LIKELY, NOTE, SURE, Inquiry, Item, answer_to, question, words_of
 from ready_network import need_floating_address, need_port
 from ready_run import OCF_ROOT, run
 from ready_servers import ANY_PATH, SERVERS, Launch, complaint, nginx
@@ -18,6 +18,7 @@ from ready_units import unit_of
 from ready_unknown import need_as_running, need_contents, need_mentioned
 
 STAND_IN = "/etc/practice/stand-in.sh"
+LINK_CHECK = "check_link_status"
 DEFAULTS: Dict[str, Dict[str, str]] = {}
 Values = Dict[str, str]
 
@@ -82,6 +83,8 @@ def need_agent(inquiry: Inquiry) -> None:
         inquiry.ask(GUESS, "program", name)
     if is_known and resource.type in AGENTS:
         inquiry.is_understood = resource.type not in ("podman", "docker")
+        if LINK_CHECK in agent_source(path):
+            need_return_with_link(inquiry, path)
         AGENTS[resource.type](inquiry)
     elif is_known and resource.type in SERVER_AGENTS:
         if answer_to(inquiry.cib, "agent", path).state == OK:
@@ -94,6 +97,23 @@ def need_agent(inquiry: Inquiry) -> None:
         else:
             need_contents(inquiry, path, "")
         need_by_parameters(inquiry, values)
+
+
+def need_return_with_link(inquiry: Inquiry, path: str) -> None:
+    """Whether this agent checks the link unasked depends on its version and on the system, so only it can tell."""
+    cib, resource = inquiry.cib, inquiry.resource
+    primitive = cib.by_id[resource.id]
+    owners = [owner for owner in cib.by_id[resource.top].iter() if primitive in owner.iter()]
+    metas = [pair for owner in owners + cib.configuration.findall("rsc_defaults")
+             for pair in owner.iterfind("meta_attributes/nvpair")]
+    if re.search("[1-9]", cib.pairs(metas[::-1]).get("failure-timeout", "")):
+        return
+    given = {**resource.parameters, **cib.pairs(
+        primitive.findall("operations/op[@name='monitor']/instance_attributes/nvpair"))}
+    if LINK_CHECK not in given:
+        inquiry.keep(Item("agent", [LINK_CHECK], GUESS, False, answer_to(cib, "agent", path)))
+    if is_on_for_agent(given.get(LINK_CHECK, DEFAULTS.get(path, {}).get(LINK_CHECK, ""))):
+        inquiry.note(HINT, "nic", LINK_CHECK, Answer(UNKNOWN, f"its agent has {LINK_CHECK} on", gap=STAYS))
 
 
 def need_by_table(inquiry: Inquiry) -> None:

@@ -16,7 +16,7 @@ OK, BAD, UNKNOWN = "ready", "not-ready", "not-checked"
 # It lies on storage that the cluster has not brought up on this node.
 ELSEWHERE = "elsewhere"
 # Why an answer is "not checked". Readiness.Gap says what each means.
-SILENT, LACKS, EXPIRES, UNASKED, DIFFERS = "silent", "lacks", "expires", "unasked", "differs"
+SILENT, LACKS, EXPIRES, STAYS, UNASKED, DIFFERS = "silent", "lacks", "expires", "stays", "unasked", "differs"
 
 FILE_SECONDS = 3
 PROGRAM_SECONDS = 10

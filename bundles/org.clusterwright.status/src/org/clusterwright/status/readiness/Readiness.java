@@ -25,6 +25,8 @@ public record Readiness(List<Remark> remarks) {
 		LACKS,
 		/** A certificate has expired, or soon will. */
 		EXPIRES,
+		/** An address would stay stopped once it has lost its link. */
+		STAYS,
 		/** A question could not be asked safely, or only a start could answer it. */
 		UNASKED,
 		/** The active node has another value. */
