@@ -205,7 +205,7 @@ public final class DesignImport {
 		List<FoundFile> pasted = cleaned.stream().flatMap(c -> c.files().stream()).toList();
 		cleaned.stream().filter(c -> !c.notes().isEmpty()).forEach(c -> c.files().forEach(draft::pasted));
 		refuseTooManyLines(pasted);
-		List<FoundFile> given = texts.translate(cleaned.stream().map(PastedFile.Cleaned::sections).toList());
+		List<FoundFile> given = texts.translate(cleaned);
 		given.stream().flatMap(file -> Truncation.of(file).stream()).forEach(draft::note);
 		texts.notes().forEach(draft::note);
 		List<FoundFile> signs = Stream.concat(given.stream(), texts.versionSigns().stream()).toList();
@@ -233,6 +233,7 @@ public final class DesignImport {
 		if (texts.guessesNodes() && draft.links().isEmpty()) {
 			ImportGuess.NODES.addTo(draft.design());
 		}
+		texts.guesses().forEach(guess -> guess.addTo(draft.design()));
 		texts.settings().ifPresent(settings -> settings.addLinks(draft));
 		Set<List<Object>> seen = new HashSet<>();
 		List<FoundFile> files = FileOwners.assign(found, draft).stream().filter(f -> seen.add(List.of(f.node(), f.path(), f.text()))).toList();

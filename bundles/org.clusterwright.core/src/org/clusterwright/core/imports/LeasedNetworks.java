@@ -21,6 +21,7 @@ import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Statements;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /**
  * The networks on which the nodes get their addresses by DHCP. Only a finished draft shows them, but the readers need
@@ -119,6 +120,9 @@ final class LeasedNetworks {
 		FoundFile file = interfaces.keySet().stream()
 				.filter(each -> interfaces.get(each).stream().anyMatch(ConfiguredInterface::isLeased)).findFirst()
 				.orElseThrow();
+		if (subnet.isGuess()) {
+			ImportGuess.ADDRESSES.addTo(draft.design());
+		}
 		draft.note(file, 0, 0, subnet.isGuess() ? ImportNote.Kind.MISSING : ImportNote.Kind.ADDED,
 				"the cluster uses addresses in " + subnet.cidr() + " that no file configures, so the network "
 						+ network.getName() + " is left to DHCP"

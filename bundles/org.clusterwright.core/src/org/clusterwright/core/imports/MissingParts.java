@@ -74,6 +74,7 @@ final class MissingParts {
 				.anyMatch(own -> lacksCommon(draft, own))) {
 			missing.add(Unimported.DRBD_COMMON);
 		}
+		texts.unread().stream().filter(part -> !missing.contains(part)).forEach(missing::add);
 		protection.ifPresent(value -> addAtTop(draft, Protection.KEY, List.of(value)));
 		if (!missing.isEmpty()) {
 			addAtTop(draft, Unimported.KEY, missing.stream().map(Unimported::word).toList());

@@ -2,6 +2,7 @@ package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -11,14 +12,17 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.imports.PastedLines.Boundary;
 import org.clusterwright.core.imports.PastedPrompts.Prompt;
 import org.clusterwright.core.imports.PastedPrompts.Style;
 import org.clusterwright.core.imports.PastedSections.Section;
+import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.cibtext.TypedCommands;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.text.LineEnds;
 
 /**
@@ -36,9 +40,9 @@ final class PastedFile {
 	private static final Pattern LISTS_SBD = Pattern.compile("\\bstonith\\h++sbd\\h++config\\b");
 
 	/** The files that a text holds, mostly one, and what was done to get them. */
-	record Cleaned(PastedSections sections, List<ImportNote> notes) {
+	record Cleaned(PastedSections sections, HereDocuments documents, List<ImportNote> notes, Set<Unimported> unread) {
 		List<FoundFile> files() {
-			return sections.files();
+			return Stream.concat(sections.files().stream(), documents.files().stream()).toList();
 		}
 	}
 
@@ -48,6 +52,7 @@ final class PastedFile {
 	private final SortedMap<Integer, Boundary> boundaries = new TreeMap<>();
 	/** The boundaries that stay in the text, because the reader of pcs and crmsh needs their commands. */
 	private final Set<Integer> commands = new HashSet<>();
+	private final Set<Unimported> unread = EnumSet.noneOf(Unimported.class);
 
 	private PastedFile(FoundFile file) {
 		this.file = file;
@@ -63,6 +68,11 @@ final class PastedFile {
 		change(0, lines.size(), line -> mayHaveEscapes(line) ? ESCAPES.matcher(line).replaceAll("") : line,
 				"removed color codes and pager prompts");
 		margins();
+		HereDocuments documents = new HereDocuments(file, lines);
+		if (file.alone() || CibText.wants(file.path())) {
+			change(0, lines.size(), line -> line.contains("pcs ") || line.contains("crm ")
+					? PastedProse.withoutMarkup(line) : line, "removed the marks of a list or of inline code");
+		}
 		fences();
 		prompts();
 		List<Section> sections = sections();
@@ -75,10 +85,13 @@ final class PastedFile {
 					.iterator();
 			change(section.from(), section.to(), _ -> joined.next(), "joined wrapped lines");
 		}
-		PastedSections sorted = new PastedSections(file, lines, sections);
+		PastedSections sorted = new PastedSections(file, lines, sections, documents.wereFound());
 		List<ImportNote> notes = new ArrayList<>(report.notes(sorted.files().getFirst().name()));
 		notes.addAll(sorted.notes());
-		return new Cleaned(sorted, notes);
+		notes.addAll(documents.notes());
+		unread.addAll(documents.unread());
+		unread.addAll(sorted.unread());
+		return new Cleaned(sorted, documents, notes, unread);
 	}
 
 	private static boolean mayHaveEscapes(String line) {
@@ -120,7 +133,7 @@ final class PastedFile {
 		}
 	}
 
-	/** With code blocks, what is outside them is prose. A single mark only ends or starts the text. */
+	/** With code blocks, what is outside them is mostly prose. A single mark only ends or starts the text. */
 	private void fences() {
 		List<Integer> marks = IntStream.range(0, lines.size()).filter(i -> PastedLines.isFence(words(i))).boxed()
 				.toList();
@@ -129,8 +142,27 @@ final class PastedFile {
 			boundaries.put(mark, Boundary.UNNAMED);
 		}
 		for (int i = 0; marks.size() > 1 && i <= marks.size(); i += 2) {
-			empty(i == 0 ? 0 : marks.get(i - 1), i < marks.size() ? marks.get(i) : lines.size(),
-					"dropped the text outside the code blocks");
+			dropProse(i == 0 ? 0 : marks.get(i - 1), i < marks.size() ? marks.get(i) : lines.size());
+		}
+	}
+
+	private void dropProse(int from, int to) {
+		boolean hasCode = PastedProse.haveCode(lines.subList(from, to));
+		for (int i = from; i < to; i++) {
+			String line = lines.get(i);
+			if (!hasCode || PastedProse.isSentence(line)) {
+				// Only the layout tells a command from a sentence in lower case.
+				noteLoss(line, line.startsWith("    ") || line.startsWith("\t") || line.startsWith("$ "));
+				empty(i, i + 1, "dropped the text outside the code blocks");
+			}
+		}
+	}
+
+	private void noteLoss(String line, boolean mayBeCommand) {
+		if (line.length() < 4096 && TypedCommands.changesClusterUnread(line)) {
+			unread.add(Unimported.LINES);
+		} else if (mayBeCommand && line.length() < 4096 && TypedCommands.isOtherCommand(line)) {
+			unread.add(Unimported.OTHER_COMMANDS);
 		}
 	}
 
@@ -180,6 +212,9 @@ final class PastedFile {
 		}
 		boundaries.put(line, prompt.boundary());
 		if (!commands.contains(line)) {
+			// A command with an output has been run to see that.
+			noteLoss(prompt.command(), prompt.boundary().path().isEmpty() && !PastedLines.isViewer(prompt.command())
+					&& line + 1 < lines.size() && PastedLines.boundary(words(line + 1)).isPresent());
 			empty(line, line + 1, "dropped a shell prompt");
 		} else if (prompt.style() == Style.UNUSUAL) {
 			change(line, line + 1, _ -> "$ " + prompt.command(), "replaced a shell prompt with $");

@@ -2,10 +2,12 @@ package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import org.clusterwright.core.imports.PastedLines.Boundary;
 import org.clusterwright.formats.cibtext.TypedCommands;
@@ -13,6 +15,7 @@ import org.clusterwright.formats.corosync.SbdFile;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.stacks.NativeFormats;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.findings.Place;
 
 /**
@@ -21,6 +24,7 @@ import org.clusterwright.model.findings.Place;
  */
 final class PastedSections {
 	private static final int MOST_FILES = 200;
+	private static final Pattern ASSIGNMENT = Pattern.compile("\\h*+(?:export )?[A-Za-z_]\\w*+=.*+");
 
 	/**
 	 * The lines below a boundary, counted from 0; {@code to} is exclusive.
@@ -39,12 +43,16 @@ final class PastedSections {
 	private final List<FoundFile> files = new ArrayList<>();
 	private final Set<FoundFile> texts = new HashSet<>();
 	private final List<String> unreadLines = new ArrayList<>();
+	private final List<String> unreadCode = new ArrayList<>();
 
-	/** {@code sections} are not blank. */
-	PastedSections(FoundFile file, List<String> lines, List<Section> sections) {
+	/**
+	 * @param sections they are not blank
+	 * @param isScript whether the text has written files, so that no part of it is one unless a command shows that
+	 */
+	PastedSections(FoundFile file, List<String> lines, List<Section> sections, boolean isScript) {
 		this.file = file;
 		this.lines = new ArrayList<>(lines);
-		hasCommands = sections.stream().anyMatch(Section::isCommands);
+		hasCommands = isScript || sections.stream().anyMatch(Section::isCommands);
 		hasSeveralHosts = sections.stream().flatMap(s -> s.above().host().stream()).distinct().count() > 1;
 		sections.forEach(section -> sort(section, sections.size() == 1));
 		if (read.isEmpty()) {
@@ -53,16 +61,23 @@ final class PastedSections {
 		for (Section section : unread) {
 			List<String> own = this.lines.subList(section.from(), section.to());
 			unreadLines.addAll(own);
+			if (section.above().equals(Boundary.UNNAMED)) {
+				unreadCode.addAll(own);
+			}
 			Collections.fill(own, "");
 		}
 		makeFiles(sections.size() == 1);
+		if (isScript && sections.size() <= 1) {
+			texts.addAll(files);
+		}
 	}
 
 	private void sort(Section section, boolean isOnly) {
 		boolean isCommands = section.isCommands();
 		if (!isCommands && !isOnly && !hasReader(section)) {
 			// What stands below no command may prepare the commands, as variables do.
-			isCommands = hasCommands && section.above().equals(Boundary.UNNAMED);
+			isCommands = section.above().equals(Boundary.UNNAMED) && (hasCommands || text(section).lines()
+					.allMatch(line -> line.isBlank() || ASSIGNMENT.matcher(line).matches()));
 			if (!isCommands) {
 				unread.add(section);
 				return;
@@ -150,6 +165,19 @@ final class PastedSections {
 	/** What no reader knows. It may still show a version. */
 	List<String> unreadLines() {
 		return unreadLines;
+	}
+
+	/** What the design lacks, because no reader knows a part that is no command's output. */
+	Set<Unimported> unread() {
+		Set<Unimported> parts = EnumSet.noneOf(Unimported.class);
+		for (String line : unreadCode) {
+			if (line.length() < 4096 && TypedCommands.changesClusterUnread(line)) {
+				parts.add(Unimported.LINES);
+			} else if (line.length() < 4096 && TypedCommands.isOtherCommand(line)) {
+				parts.add(Unimported.OTHER_COMMANDS);
+			}
+		}
+		return parts;
 	}
 
 	/** One note for each part that no reader knows. */

@@ -1,6 +1,7 @@
 package org.clusterwright.core.imports;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,13 +17,16 @@ import org.clusterwright.formats.cib.Cib;
 import org.clusterwright.formats.cibtext.CibText;
 import org.clusterwright.formats.cibtext.PastedBlocks;
 import org.clusterwright.formats.cibtext.TextSettings;
+import org.clusterwright.formats.cibtext.TypedCommands;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.stacks.NativeFormats;
 import org.clusterwright.formats.stacks.StackChoice;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /**
  * Stands between the texts of pcs and crmsh and the rest of the import, which sees one CIB in their place. Afterwards
@@ -42,6 +46,7 @@ final class TextSources {
 	private final List<ImportNote> notes = new ArrayList<>();
 	/** The lines that may show a version in the outputs that no reader knows. */
 	private final List<String> unreadVersions = new ArrayList<>();
+	private final EnumSet<Unimported> unread = EnumSet.noneOf(Unimported.class);
 	private final boolean takesSettings;
 	private CibText translation;
 	private FoundFile cib;
@@ -54,9 +59,12 @@ final class TextSources {
 	}
 
 	/** Returns the files with a CIB in place of the texts. */
-	List<FoundFile> translate(List<PastedSections> sources) {
+	List<FoundFile> translate(List<PastedFile.Cleaned> sources) {
 		Set<String> seen = new HashSet<>();
-		for (PastedSections source : sources) {
+		for (PastedFile.Cleaned cleaned : sources) {
+			PastedSections source = cleaned.sections();
+			files.addAll(cleaned.documents().files());
+			unread.addAll(cleaned.unread());
 			for (FoundFile file : source.files()) {
 				if (!source.texts().contains(file) && !isText(file)) {
 					files.add(file);
@@ -77,6 +85,11 @@ final class TextSources {
 			translation = named.isEmpty() ? null : new CibText(named, files, takesSettings);
 			isForeign = translation != null && !translation.mayDescribe(xml.get().text());
 			String what = settings().isPresent() ? "only read for corosync and SBD" : "not read";
+			// The commands of a script come after the CIB that it loads, while a CIB that was saved has their result.
+			if (translation != null && !translation.isEmpty()
+					&& sources.stream().anyMatch(source -> source.documents().files().contains(xml.get()))) {
+				unread.add(Unimported.LINES);
+			}
 			named.forEach(text -> notes.add(new ImportNote(text.name(), Place.START, Kind.LEFT_OUT,
 					what + ": the CIB in " + xml.get().name() + " was used instead")));
 		} else if (!texts.isEmpty()) {
@@ -95,6 +108,10 @@ final class TextSources {
 		if (lines >= LINES_THAT_OUTWEIGH_A_FORMAT || lines > 0 && file.alone() && file.text().contains("Watchdogs:")) {
 			return true;
 		}
+		if (lines > 0 && file.alone() && file.text().lines().anyMatch(line -> TypedCommands.isOfCluster(line)
+				&& CibText.typicalLines(line, false) > 0)) {
+			return true;
+		}
 		return (lines > 0 || CibText.typicalLines(file.text(), true) > 0)
 				&& NativeFormats.importable().stream().noneMatch(format -> format.recognises(file));
 	}
@@ -107,6 +124,7 @@ final class TextSources {
 		notes.addAll(translation.notes());
 		if (translation.isEmpty()) {
 			// The first note becomes the reason for refusing, if there are no other files.
+			texts.removeIf(text -> text.text().isBlank() && !files.isEmpty());
 			texts.forEach(text -> notes.addAll(0, translation.lines(text).stream()
 					.filter(line -> line.reading() == CibText.Reading.LEFT_OUT).limit(1)
 					.map(line -> new ImportNote(text.name(), line.place(), Kind.LEFT_OUT,
@@ -162,6 +180,22 @@ final class TextSources {
 
 	boolean hasGaps() {
 		return cib != null && !isForeign && translation.hasGaps();
+	}
+
+	/** What the texts have or may have, and the design has not. */
+	Set<Unimported> unread() {
+		Set<Unimported> parts = EnumSet.copyOf(unread);
+		if (translation != null && !isForeign && (cib != null || translation.isEmpty())) {
+			parts.addAll(translation.unread());
+			if (cib == null && translation.hasGaps()) {
+				parts.add(Unimported.LINES);
+			}
+		}
+		return parts;
+	}
+
+	Set<ImportGuess> guesses() {
+		return cib == null || isForeign ? Set.of() : translation.guesses();
 	}
 
 	boolean guessesNodes() {

@@ -30,6 +30,8 @@ final class UncertainFindings {
 			Code.PARAMETER_UNCHECKED, Code.PORTBLOCK_BROKEN, Code.UNIT_RUNS_NOTHING);
 	private static final Set<Code> OF_VOTES = Set.of(Code.FENCE_RACE, Code.STONITH_RACE, Code.FENCE_BY_CHANCE,
 			Code.SBD_EVEN_SPLIT, Code.VOTES_OF_ONE_NODE, Code.TWO_NODE_LOST);
+	private static final Set<Code> OF_ORDER = Set.of(Code.GROUP_ORDER, Code.STORAGE_UNTIED, Code.ORDER_MISSING,
+			Code.ORDER_CYCLE, Code.PROGRAM_BEFORE_MOUNT);
 	private static final Set<Code> OF_TOTEM = Set.of(Code.SWITCH_BOOT_OUTLASTS_TOKEN, Code.RINGS_ON_ONE_LINK);
 	/** Errors that the real corosync.conf may not have, and that never stopped the import of a text. */
 	private static final Set<Code> OF_COROSYNC_CONF = Set.of(Code.COROSYNC_REFUSES, Code.QDEVICE_HOST,
@@ -92,7 +94,11 @@ final class UncertainFindings {
 			case PACEMAKER_VERSION -> code == Code.CONFIG_DROPPED || finding.values(VERSION_OF).contains("pacemaker");
 			case COROSYNC_VERSION -> code == Code.COROSYNC_REFUSES || finding.values(VERSION_OF).contains("corosync");
 			case NODES -> OF_VOTES.contains(code) || code == Code.NOT_FENCED;
-			case COROSYNC_CONF, NODE_NAMES -> false;
+			case SET_ORDER, GROUP_MEMBERS -> OF_ORDER.contains(code);
+			case PROVIDERS -> code == Code.AGENT_MISUSED || code == Code.AGENT_NOT_PACKAGED;
+			case META_ATTRIBUTES -> code == Code.NOTIFY_MISSING || code == Code.NOT_PROMOTABLE
+					|| code == Code.INTERLEAVE_MISSING;
+			case COROSYNC_CONF, NODE_NAMES, PUSHED, CONDITIONS, ADDRESSES, DISKS, VOLUME_LIST -> false;
 		};
 	}
 
@@ -103,6 +109,11 @@ final class UncertainFindings {
 		} else if (OF_TOTEM.contains(code)
 				&& (cluster.lacks(Unimported.COROSYNC_CONF) || cluster.lacks(Unimported.TOTEM))) {
 			return Optional.of("links and timeouts are assumed, because corosync.conf was not imported");
+		} else if (cluster.lacks(Unimported.NODE_ATTRIBUTES) && (code == Code.ATTRIBUTE_NEVER_SET
+				|| code == Code.RESOURCE_NOWHERE && hasRules())) {
+			return Optional.of("the nodes' attributes were not imported");
+		} else if (code == Code.MONITOR_MISSING && cluster.lacks(Unimported.OPERATIONS)) {
+			return Optional.of("the operations that pcs adds were not imported");
 		} else if (code == Code.SBD_TIMEOUT && cluster.lacks(Unimported.SBD)) {
 			return Optional.of("SBD's timeout is assumed, because it was not imported");
 		} else if ((code == Code.NOT_FENCED || finding.isDanger() && !BESIDE_THE_CIB.contains(code))
@@ -110,6 +121,11 @@ final class UncertainFindings {
 			return Optional.of("some lines were not imported");
 		}
 		return Optional.empty();
+	}
+
+	private boolean hasRules() {
+		return Stacks.resources(cluster).stream().flatMap(graph -> graph.cib().section("constraints").stream())
+				.anyMatch(constraint -> constraint.child("rule").isPresent());
 	}
 
 	private static Finding with(Finding finding, Severity severity, String caveat) {

@@ -71,7 +71,7 @@ final class UnimportedFindings {
 			case CIB, CLUSTER_CONF -> resources(part, place);
 			case COROSYNC_CONF, TOTEM -> Optional.of(membership(part, place));
 			// The problems that rest on it say so themselves.
-			case SBD -> Optional.empty();
+			case SBD, NODE_ATTRIBUTES, OPERATIONS, OTHER_COMMANDS -> Optional.empty();
 			case LINES -> Optional.of(new Finding(Code.NOT_CHECKED, Severity.INFO, place,
 					List.of("some lines of the sources", "they were cut off, or import did not understand them")));
 			case NICS -> nics(place);

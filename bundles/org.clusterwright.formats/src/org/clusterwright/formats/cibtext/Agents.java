@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.model.cib.SuggestedOperations;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** The agents in pcs-operations.txt: their providers, and the operations that pcs gives their resources. */
 final class Agents {
@@ -34,6 +35,7 @@ final class Agents {
 							: KNOWN.stream().filter((start + type)::equalsIgnoreCase))
 					.findFirst();
 			if (known.isEmpty()) {
+				remarks.guesses().add(ImportGuess.PROVIDERS);
 				remarks.noteOnce(resource.line(), Kind.MISSING,
 						"the text does not name the provider of the agent " + type + "; ocf:heartbeat was assumed");
 			}

@@ -15,8 +15,10 @@ import java.util.stream.Stream;
 import org.clusterwright.formats.imports.FoundFile;
 import org.clusterwright.formats.imports.ImportNote;
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.findings.Lines;
 import org.clusterwright.model.findings.Place;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.text.XmlEscape;
 
 /** The CIB that one or more texts of pcs or crmsh describe, and the way back from its lines to theirs. */
@@ -98,6 +100,8 @@ public final class CibText {
 				if (OF_COROSYNC.matcher(lines[i]).find()) {
 					cib.corosync().markGap();
 				}
+			} else if (why.isPresent() && CommandText.isOtherCommand(lines[i], why.get())) {
+				remarks.miss(Unimported.OTHER_COMMANDS);
 			}
 		}
 	}
@@ -116,6 +120,16 @@ public final class CibText {
 	/** Whether something that may configure the cluster was not understood. */
 	public boolean hasGaps() {
 		return remarks.hasGaps();
+	}
+
+	/** What reading the texts has guessed. */
+	public Set<ImportGuess> guesses() {
+		return Set.copyOf(remarks.guesses());
+	}
+
+	/** What the texts have or may have, and the CIB has not, apart from {@link #hasGaps}. */
+	public Set<Unimported> unread() {
+		return Set.copyOf(remarks.unread());
 	}
 
 	/** Whether the nodes are only those that the texts happen to mention. */

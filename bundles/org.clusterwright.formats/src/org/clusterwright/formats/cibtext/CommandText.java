@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** Walks through one text, in which commands, crmsh's statements and the listings of pcs may alternate. */
 final class CommandText {
@@ -34,11 +35,11 @@ final class CommandText {
 	private static final Pattern CONFIGURES = Pattern
 			.compile("\\b(?:pcs|crm) (?:-|conf|cluster|quorum|stonith|resource|constraint|property)|\\bcibadmin "
 					+ "|\\bcrm_(?:attribute|resource) |(?:\\b(?:sed|vim?|nano|tee|cp) |>).{0,200}corosync\\.conf");
+	private static final Pattern PIPED_TO_CRM = Pattern.compile("\\h*+(?:sudo )?crm\\b");
 	private static final String NO_BACKSLASH = "; if it continues the line above, end that with \\";
 	/** What these lines do has no effect on a cluster. */
-	private static final Set<String> HARMLESS = Set.of("set", "echo", "printf", "sleep", "cd", "exit", "true", "fi",
-			"}",
-			"esac", "grep", "less", "crm_mon", "crm_verify", "crm_simulate");
+	private static final Set<String> HARMLESS = Set.of("set", "echo", "printf", "sleep", "cd", "exit", "true",
+			"grep", "less", "crm_mon", "crm_verify", "crm_simulate");
 	private static final Set<String> CONTROL = Set.of("if", "elif", "else", "while", "until", "case", "function");
 	/** What the loops of one text may read again. */
 	private static final int MOST_REPEATED_CHARACTERS = 2 << 20;
@@ -59,6 +60,7 @@ final class CommandText {
 	private boolean afterPrompt;
 	private boolean afterOtherProgram;
 	private boolean indented;
+	private boolean isConditional;
 	/** The offset of the first line that is not blank. */
 	private int start;
 	private Optional<ShellLexer.HereDocument> here = Optional.empty();
@@ -120,8 +122,18 @@ final class CommandText {
 
 	/** Whether a line that was left out for this reason may have changed the cluster. */
 	static boolean mayConfigure(String line, String why) {
-		return why.equals(NO_COMMAND) ? CONFIGURES.matcher(line).find()
+		return why.equals(NO_COMMAND) ? CONFIGURES.matcher(line).find() || TypedCommands.changesClusterUnread(line)
 				: !why.equals(FAILED) && !why.equals(UNKNOWN_OUTPUT);
+	}
+
+	/** The values of the variables at the end of the last text. Inside a loop, none is certain. */
+	Map<String, String> variables() {
+		return loops.isEmpty() ? variables : Map.of();
+	}
+
+	/** Whether a line that was left out for this reason is a command of another program. */
+	static boolean isOtherCommand(String line, String why) {
+		return why.equals(NO_COMMAND) && TypedCommands.isOtherCommand(line);
 	}
 
 	/** Call this after the last text. */
@@ -255,6 +267,9 @@ final class CommandText {
 		}
 		CommandWords statement = new CommandWords(words, first);
 		run(first, () -> crm.run(statement));
+		if (!statement.bareNames.isEmpty()) {
+			remarks.markGap();
+		}
 		statement.bareNames.forEach(line -> remarks.note(line, Kind.MISSING, "a word without a value was read as "
 				+ "a parameter; if it is a comment or the line was wrapped, correct the text and import it again"));
 	}
@@ -279,6 +294,9 @@ final class CommandText {
 		}
 		if (command.get()) {
 			remarks.read(first, lexer.lastLine());
+			if (isConditional) {
+				remarks.guesses().add(ImportGuess.CONDITIONS);
+			}
 		} else {
 			remarks.leaveAlone(first, lexer.lastLine(), "this command adds nothing to the configuration");
 		}
@@ -292,7 +310,7 @@ final class CommandText {
 		String program = words.peek().replaceFirst("^/.*/", "");
 		lexer.hereDocument().ifPresent(opened -> {
 			here = Optional.of(opened);
-			hereIsCrm = program.equals("crm");
+			hereIsCrm = program.equals("crm") || PIPED_TO_CRM.matcher(lexer.restOfLine()).lookingAt();
 		});
 		if (program.equals("pcs") || program.equals("crm")) {
 			afterOtherProgram = false;
@@ -321,6 +339,7 @@ final class CommandText {
 				|| words.peek().endsWith("()")) {
 			String word = words.next("");
 			if (CONTROL.contains(word) || word.endsWith("()")) {
+				isConditional = true;
 				remarks.note(first, Kind.LEFT_OUT,
 						"conditions and functions are not evaluated; the commands in them were read as if they ran"
 						+ " once");
@@ -347,6 +366,8 @@ final class CommandText {
 			remarks.leaveAlone(first, lexer.lastLine(), "the end of a loop");
 			repeat();
 			return;
+		} else if (words.at("fi", "esac", "}")) {
+			isConditional = false;
 		} else if (!HARMLESS.contains(words.peek())) {
 			throw new NotUnderstood(NO_COMMAND + (words.atPair() || words.at("op", "meta")
 					|| words.peek().startsWith("--") ? NO_BACKSLASH : ""));

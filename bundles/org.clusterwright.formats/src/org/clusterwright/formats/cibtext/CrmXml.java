@@ -3,10 +3,10 @@ package org.clusterwright.formats.cibtext;
 import java.util.List;
 
 import org.clusterwright.formats.ReadResult;
-import org.clusterwright.formats.imports.ImportNote.Kind;
 import org.clusterwright.formats.xml.XmlParser;
 import org.clusterwright.formats.xml.XmlTree;
 import org.clusterwright.model.findings.Lines;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** crmsh's {@code xml} statement, which it prints for whatever its own syntax cannot express. */
 final class CrmXml {
@@ -48,8 +48,9 @@ final class CrmXml {
 		boolean operations = set.all().stream().anyMatch(element -> element.is("op_expression")
 				|| element.is("nvpair") && CrmResources.OPERATION_ATTRIBUTES.contains(element.get("name"))
 						&& !element.get("name").equals("requires"));
-		cib.remarks().note(set.line(), Kind.MISSING, "the text does not say whose defaults " + set.id()
-				+ " holds; by its contents, they were taken for those of " + (operations ? "operations" : "resources"));
+		cib.remarks().guess(set.line(), ImportGuess.META_ATTRIBUTES, "the text does not say whose defaults "
+				+ set.id() + " holds; by its contents, they were taken for those of "
+				+ (operations ? "operations" : "resources"));
 		return operations ? "op_defaults" : "rsc_defaults";
 	}
 

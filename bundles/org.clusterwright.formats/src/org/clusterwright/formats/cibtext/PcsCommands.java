@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** One pcs command. Commands on a file, with {@code -f}, change the same CIB as those on the cluster. */
 final class PcsCommands {
@@ -125,7 +125,7 @@ final class PcsCommands {
 	}
 
 	void finish() {
-		unpushed.forEach((file, line) -> cib.remarks().note(line, Kind.MISSING, "the text does not push " + file
-				+ " to the cluster; its changes were imported all the same"));
+		unpushed.forEach((file, line) -> cib.remarks().guess(line, ImportGuess.PUSHED, "the text does not push "
+				+ file + " to the cluster; its changes were imported all the same"));
 	}
 }

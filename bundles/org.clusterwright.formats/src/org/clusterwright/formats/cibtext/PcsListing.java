@@ -11,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.catalog.Unimported;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** What {@code pcs config} prints, or one of its parts, from pcs 0.9 to 0.12. */
 final class PcsListing {
@@ -273,12 +275,13 @@ final class PcsListing {
 					+ " \"Cluster Properties\"; copy all of it");
 		}
 		if (flat && found.stream().anyMatch(next -> next.element().is("group"))) {
-			cib.remarks().note(first, Kind.MISSING, "the text has lost its indentation, so each group was given all"
-					+ " the resources up to the next group or clone; check its members");
+			cib.remarks().guess(first, ImportGuess.GROUP_MEMBERS, "the text has lost its indentation, so each group"
+					+ " was given all the resources up to the next group or clone; check its members");
 		}
 		if (inCorosync && found.isEmpty()) {
 			return;
 		}
+		cib.remarks().miss(Unimported.NODE_ATTRIBUTES);
 		cib.remarks().noteOnce(first, Kind.MISSING, "pcs does not print everything, such as the order of the resources"
 				+ " and the attributes of nodes; for an exact copy, import the output of pcs cluster cib");
 	}

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.cib.SuggestedOperations;
 
 /** The operations of a resource, as pcs commands set them. */
@@ -36,6 +37,7 @@ final class PcsOperations {
 		Set<String> names = operations.stream().map(operation -> operation.get("name")).collect(Collectors.toSet());
 		Optional<List<List<Pair>>> suggested = Agents.operations(resource);
 		if (suggested.isEmpty() && !(onlyMonitor && names.contains("monitor"))) {
+			remarks.miss(Unimported.OPERATIONS);
 			remarks.note(resource.line(), Kind.MISSING, "the operations that pcs adds for the agent "
 					+ resource.get("type")
 					+ " are not known, so " + resource.id() + " may lack some; the output of pcs config has them");

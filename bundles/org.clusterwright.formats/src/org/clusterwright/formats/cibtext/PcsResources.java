@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** The commands {@code pcs resource} and {@code pcs stonith}. */
 final class PcsResources {
@@ -85,7 +85,8 @@ final class PcsResources {
 		// These mean nothing on a primitive, so the text is for a pcs that gave all meta attributes to the master.
 		if (placement.cloning.equals("master")
 				&& meta.stream().anyMatch(pair -> pair.name().matches("(?:master|clone)-(?:node-)?max"))) {
-			cib.remarks().note(line, Kind.MISSING, "the text does not name its version of pcs: the meta attributes"
+			cib.remarks().guess(line, ImportGuess.META_ATTRIBUTES,
+					"the text does not name its version of pcs: the meta attributes"
 					+ " were set on the master, as early versions of pcs 0.9 do");
 			placement.cloneMeta.addAll(meta);
 			meta.clear();
@@ -127,7 +128,8 @@ final class PcsResources {
 
 		void meta(List<Pair> ofResource) {
 			if (cloning.matches("clone|promotable") && !options.has("--future")) {
-				cib.remarks().note(words.line(), Kind.MISSING, "the text does not name its version of pcs: what follows"
+				cib.remarks().guess(words.line(), ImportGuess.META_ATTRIBUTES,
+						"the text does not name its version of pcs: what follows"
 						+ " \"meta\" was set on the resource, as pcs 0.11 does; pcs 0.12 sets it on the clone");
 			}
 			(!cloning.isEmpty() && options.has("--future") ? cloneMeta : ofResource).addAll(words.pairs());

@@ -1,6 +1,7 @@
 package org.clusterwright.formats.cibtext;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.catalog.Unimported;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /** What the report says about the lines of the texts, apart from what becomes of the CIB. */
 final class Remarks {
@@ -23,6 +26,8 @@ final class Remarks {
 	private final Map<Integer, String> leftAlone = new HashMap<>();
 	private final Set<Integer> read = new HashSet<>();
 	private final Set<String> said = new HashSet<>();
+	private final Set<ImportGuess> guesses = EnumSet.noneOf(ImportGuess.class);
+	private final Set<Unimported> unread = EnumSet.noneOf(Unimported.class);
 	private boolean hasGaps;
 
 	void note(int line, Kind kind, String text) {
@@ -34,6 +39,25 @@ final class Remarks {
 		if (said.add(text)) {
 			note(line, kind, text);
 		}
+	}
+
+	/** Notes a guess, which the design then lists. */
+	void guess(int line, ImportGuess guess, String text) {
+		guesses.add(guess);
+		note(line, Kind.MISSING, text);
+	}
+
+	/** Records what the texts do not show, which the design then lists. */
+	void miss(Unimported part) {
+		unread.add(part);
+	}
+
+	Set<ImportGuess> guesses() {
+		return guesses;
+	}
+
+	Set<Unimported> unread() {
+		return unread;
 	}
 
 	void leaveOut(int first, int last, String why) {

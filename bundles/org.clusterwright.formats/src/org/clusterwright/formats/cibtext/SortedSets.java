@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.clusterwright.formats.imports.ImportNote.Kind;
+import org.clusterwright.model.guesses.ImportGuess;
 
 /**
  * From 0.11.6 to at least 0.12.2, pcs prints the resources of a set alphabetically, although their order matters. The
@@ -40,9 +40,8 @@ final class SortedSets {
 				}
 			}
 			if (sorted && open.size() > 1 && !set.get("sequential").equals("false")) {
-				remarks.note(set.line(), Kind.MISSING, "pcs prints the resources of a set alphabetically, so their"
-						+ " order"
-						+ " may be wrong; check it, or import the output of pcs cluster cib");
+				remarks.guess(set.line(), ImportGuess.SET_ORDER, "pcs prints the resources of a set alphabetically, so"
+						+ " their order may be wrong; check it, or import the output of pcs cluster cib");
 			}
 		}
 	}

@@ -50,7 +50,7 @@ public final class CorosyncParser implements NativeReader<NativeLine> {
 				parsed.comment(open.peek(), "", comment);
 			} else if (words.equals("}") && open.size() > 1) {
 				open.pop();
-			} else if (colon > 0) {
+			} else if (colon > 0 && !words.substring(0, colon).strip().matches(".*\\s.*")) {
 				String key = words.substring(0, colon).strip();
 				int use = uses.merge(List.of(open.peek(), key), 1, Integer::sum);
 				String name = use == 1 ? key : key + ":" + use;

@@ -32,6 +32,7 @@ import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.Subnets;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.values.Address;
 import org.clusterwright.model.values.Cidr;
 import org.clusterwright.model.values.IpVersion;
@@ -149,6 +150,9 @@ final class NetworkImport {
 	private void address(EffectiveNode node) {
 		Optional<Address> found = devices.containsKey(node.design()) ? devices.get(node.design()).address() : fromHosts(node).or(() -> fromLinks(node));
 		if (found.isEmpty()) {
+			if (!devices.isEmpty()) {
+				ImportGuess.ADDRESSES.addTo(draft.design());
+			}
 			devices.values().stream().findFirst().ifPresent(d -> draft.note(d.file(), 0, 0, ImportNote.Kind.MISSING, "no interface file or /etc/hosts gives the address of "
 					+ node.name().value() + " on " + network.getSubnet() + "; check the one in the design"));
 			return;

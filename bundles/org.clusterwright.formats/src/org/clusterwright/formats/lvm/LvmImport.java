@@ -21,6 +21,7 @@ import org.clusterwright.model.design.Value;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Imports the settings in which an lvm.conf differs from the distribution's, or from what the design would derive. The rest of the file stays the node's own. */
@@ -107,6 +108,7 @@ final class LvmImport {
 			return Optional.empty();
 		}
 		if (files.size() < cluster.nodes().size()) {
+			ImportGuess.VOLUME_LIST.addTo(draft.design());
 			draft.note(file, first.offset(), first.length(), ImportNote.Kind.MISSING, "volume_list now applies to every node: add the system volume groups of the others");
 		}
 		return LvmSetting.parse(entries.stream().map(LvmSetting::quote).collect(Collectors.joining(",", "volume_list = [", "]")))

@@ -36,6 +36,7 @@ import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageLayout;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.common.util.ECollections;
 
@@ -79,6 +80,9 @@ record DiskImport(DesignDraft draft) {
 		disk.unread.forEach(line -> note(found, line, ImportNote.Kind.LEFT_OUT, "this partition could not be read"));
 		if (disk.parts.values().stream().anyMatch(p -> p.start().isEmpty())) {
 			note(found, disk.line, ImportNote.Kind.MISSING, "cylinders do not tell where the partitions of " + disk.name + " start, so only their sizes are exact; " + EXACT);
+		}
+		if (assumed || disk.parts.values().stream().anyMatch(p -> p.start().isEmpty())) {
+			ImportGuess.DISKS.addTo(draft.design());
 		}
 		if (assumed) {
 			note(found, disk.line, ImportNote.Kind.MISSING, "the design assumes that " + disk.name + " is the same on every node; import the other nodes to check");

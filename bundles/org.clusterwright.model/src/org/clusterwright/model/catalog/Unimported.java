@@ -17,7 +17,13 @@ public enum Unimported {
 	/** The timeouts in sbd's file, or on its disks. */
 	SBD("sbd", "", ""),
 	/** Lines that were cut off or not understood. */
-	LINES("lines", "", "");
+	LINES("lines", "", ""),
+	/** The nodes' attributes, and with them utilization and ACLs, which the listings of pcs omit. */
+	NODE_ATTRIBUTES("node-attributes", "", ""),
+	/** Those that pcs adds for an agent whose metadata we do not have. */
+	OPERATIONS("operations", "", ""),
+	/** Commands and here-documents that configure something other than the cluster, such as packages or a server. */
+	OTHER_COMMANDS("other-commands", "", "");
 
 	public static final String KEY = "not-imported";
 

@@ -17,6 +17,10 @@ import org.clusterwright.model.stack.Stacks;
  * @param onLoss what matters once a node is missing
  */
 record ImportAssumptions(List<String> always, List<String> onLoss) {
+	private static final Set<ImportGuess> OF_PREDICTIONS = Set.of(ImportGuess.NODES, ImportGuess.NODE_NAMES,
+			ImportGuess.SET_ORDER, ImportGuess.GROUP_MEMBERS, ImportGuess.META_ATTRIBUTES, ImportGuess.PUSHED,
+			ImportGuess.CONDITIONS);
+
 	static ImportAssumptions of(EffectiveCluster cluster) {
 		return cluster.theme(ImportAssumptions.class, () -> new ImportAssumptions(always(cluster), onLoss(cluster)));
 	}
@@ -27,7 +31,7 @@ record ImportAssumptions(List<String> always, List<String> onLoss) {
 			all.add("Some lines were not imported, and are assumed to change nothing. Import's report lists them.");
 		}
 		for (ImportGuess guess : ImportGuess.in(cluster.design())) {
-			if (guess == ImportGuess.NODES || guess == ImportGuess.NODE_NAMES) {
+			if (OF_PREDICTIONS.contains(guess)) {
 				all.add(Phrases.capital(guess.clause()) + ".");
 			}
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Scores;
@@ -38,6 +39,11 @@ final class Monitors {
 		this.graph = graph;
 		graph.resources().stream().filter(r -> r.meta("target-role").filter("Stopped"::equalsIgnoreCase).isEmpty())
 				.forEach(this::add);
+	}
+
+	/** Whether the nodes may have attributes that an import has not seen. */
+	boolean lacksAttributes() {
+		return cluster.lacks(Unimported.NODE_ATTRIBUTES);
 	}
 
 	boolean keeps(String attribute) {

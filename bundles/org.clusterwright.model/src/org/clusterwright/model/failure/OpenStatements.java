@@ -124,7 +124,7 @@ final class OpenStatements {
 	/** Whether the CIB does not tell the value of a node attribute. A third party's agent may set any. */
 	boolean mayBeSetLater(String attribute) {
 		return attribute.startsWith("master-") || attribute.contains("%") || !isKnown(attribute)
-				&& (isKeptByAnAgent(attribute) || graph.resources().stream()
+				&& (isOpen(attribute) || graph.resources().stream()
 						.anyMatch(resource -> resource.agent().matches("ocf:(?!heartbeat:|pacemaker:|linbit:).*")));
 	}
 
@@ -189,10 +189,10 @@ final class OpenStatements {
 		List<String> asked = rule.all().filter(part -> scheduler.assumed(part).isEmpty())
 				.flatMap(part -> Stream.of("attribute", "score-attribute").flatMap(name -> part.value(name).stream()))
 				.filter(name -> !isKnown(name)).toList();
-		Optional<String> changing = asked.stream().filter(this::isKeptByAnAgent).findFirst();
-		asked.stream().filter(name -> !isKeptByAnAgent(name) && !name.startsWith("#")).forEach(unset::add);
+		Optional<String> changing = asked.stream().filter(this::isOpen).findFirst();
+		asked.stream().filter(name -> !isOpen(name) && !name.startsWith("#")).forEach(unset::add);
 		Set<ConfigElement> open = rule.all().filter(part -> part.tag().equals("date_expression")
-				|| part.value("attribute").filter(asked::contains).filter(this::isKeptByAnAgent).isPresent())
+				|| part.value("attribute").filter(asked::contains).filter(this::isOpen).isPresent())
 				.collect(Collectors.toSet());
 		if (changing.isEmpty() && open.isEmpty()) {
 			return;
@@ -202,7 +202,8 @@ final class OpenStatements {
 			scheduler.nodes().forEach(node -> guesses.add(Set.of(node)));
 		}
 		rules.add(new OpenRule(doubt("the rule in " + owner, statement, changing
-				.map(name -> "which asks for the node attribute " + name + " that is set at run time")
+				.map(name -> "which asks for the node attribute " + name
+						+ (isKeptByAnAgent(name) ? " that is set at run time" : " that was not imported"))
 				.orElse("which depends on the date")), changing.isEmpty(), guesses.stream()
 						.map(nodes -> scheduler.guessing(new Guess(rule, open, nodes)))
 						.map(guessing -> new Variant(guessing, guessing.first(start))).toList()));
@@ -211,6 +212,10 @@ final class OpenStatements {
 	private boolean isKnown(String attribute) {
 		return monitors.keeps(attribute) || scheduler.isDrbdScore(attribute)
 				|| scheduler.allNodes().stream().anyMatch(node -> scheduler.attribute(node, attribute).isPresent());
+	}
+
+	private boolean isOpen(String attribute) {
+		return monitors.lacksAttributes() && !attribute.startsWith("#") || isKeptByAnAgent(attribute);
 	}
 
 	/** Agents name their attributes after the resource or after themselves, or take the name as a parameter. */

@@ -25,7 +25,19 @@ public enum ImportGuess {
 	COROSYNC_VERSION("corosync-version", "corosync's version is a guess of import"),
 	COROSYNC_CONF("corosync.conf", "import worked out corosync.conf from the text of pcs"),
 	NODES("nodes", "import found no list of the nodes, and guessed that the text mentions them all"),
-	NODE_NAMES("node-names", "import guessed which names and addresses belong to the same node");
+	NODE_NAMES("node-names", "import guessed which names and addresses belong to the same node"),
+	SET_ORDER("set-order", "import guessed the order of the resources in a set, which pcs lists alphabetically"),
+	GROUP_MEMBERS("group-members", "import guessed the members of the groups from a text without indentation"),
+	PROVIDERS("providers", "import guessed the provider of an agent"),
+	META_ATTRIBUTES("meta-attributes", "import guessed what some meta attributes belong to"),
+	PUSHED("pushed", "import guessed that the changes to a file of pcs were pushed to the cluster"),
+	CONDITIONS("conditions", "import guessed that the commands in conditions and functions have run once"),
+	ADDRESSES("addresses", "import guessed a node's address or the prefix of a network"),
+	DISKS("disks", "import guessed where partitions start, or that all nodes have the same ones"),
+	VOLUME_LIST("volume-list", "import guessed that all nodes have the same volume_list");
+
+	/** Those that put something into the CIB that may start services in another way than the cluster does. */
+	public static final Set<ImportGuess> OF_STARTS = Set.of(SET_ORDER, GROUP_MEMBERS, PROVIDERS);
 
 	private static final String KEY = "guessed";
 
@@ -80,6 +92,11 @@ public enum ImportGuess {
 			setting.getValues().add(value);
 		}
 		statements.add(Settings.find(design, "stack").map(statements::indexOf).orElse(-1) + 1, setting);
+	}
+
+	/** As a design writes it. */
+	public String word() {
+		return word;
 	}
 
 	/** Says what was guessed, without a final period. */

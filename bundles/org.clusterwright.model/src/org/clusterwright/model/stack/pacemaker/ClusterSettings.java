@@ -73,7 +73,8 @@ final class ClusterSettings {
 				ManagedPart.setting(),
 				Protection.setting(),
 				Unimported.setting(Unimported.CIB, Unimported.COROSYNC_CONF, Unimported.NICS, Unimported.DRBD_COMMON,
-						Unimported.TOTEM, Unimported.SBD, Unimported.LINES),
+						Unimported.TOTEM, Unimported.SBD, Unimported.LINES, Unimported.NODE_ATTRIBUTES, Unimported.OPERATIONS,
+					Unimported.OTHER_COMMANDS),
 				ImportGuess.setting(),
 				of("imported-from", PATH, "The files that the design was imported from", source).many());
 	}

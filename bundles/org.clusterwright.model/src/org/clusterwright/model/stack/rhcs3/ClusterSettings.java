@@ -54,7 +54,8 @@ final class ClusterSettings {
 						"cman(5); derived from the number of nodes"),
 				ManagedPart.setting(),
 				Protection.setting(),
-				Unimported.setting(Unimported.CLUSTER_CONF, Unimported.NICS, Unimported.DRBD_COMMON, Unimported.LINES),
+				Unimported.setting(Unimported.CLUSTER_CONF, Unimported.NICS, Unimported.DRBD_COMMON, Unimported.LINES,
+					Unimported.OTHER_COMMANDS),
 				ImportGuess.setting(),
 				SettingSpec.of("imported-from", PATH, "The files that the design was imported from. generate --for-comparison reads secret values from them", "clusterwright import").many());
 	}
