@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,13 +30,24 @@ final class ConfigureConsequences {
 	private static final Set<Code> CAUSES = Set.of(Code.SYNTAX, Code.UNKNOWN_RESOURCE_TYPE, Code.RESOURCE_INCOMPLETE,
 			Code.UNRESOLVED_REFERENCE, Code.CIB_IMPOSSIBLE, Code.BAD_VALUE);
 	private static final Set<Code> OF_THE_BLOCK = Set.of(Code.CONFIG_INVALID, Code.CONFIG_NOT_GENERATED);
+	private static final Set<Code> OF_OVERRIDES = Set.of(Code.CONFIG_UNSAFE, Code.FENCE_OPTION_UNSAFE,
+			Code.CONFIG_INVALID, Code.COROSYNC_REFUSES);
 	private static final Set<Code> OF_THE_RESULT = EnumSet.range(Code.STORAGE_UNTIED, Code.NOT_PROMOTABLE);
 
 	private ConfigureConsequences() {
 	}
 
 	static List<Finding> drop(List<Finding> findings, ParsedDesign design) {
-		return dropOfBlock(onceForEachStatement(findings, design), design);
+		return onceForEachOverride(dropOfBlock(onceForEachStatement(findings, design), design));
+	}
+
+	/** The checks of fencing and quorum say more than that an override contradicts the design. */
+	private static List<Finding> onceForEachOverride(List<Finding> findings) {
+		Set<Integer> told = new HashSet<>();
+		findings.stream().filter(finding -> finding.isError() && OF_OVERRIDES.contains(finding.code()))
+				.forEach(finding -> told.add(finding.place().offset()));
+		return told.isEmpty() ? findings : findings.stream().filter(finding -> finding.code()
+				!= Code.OVERRIDE_CONTRADICTS || !told.contains(finding.place().offset())).toList();
 	}
 
 	/** A resource or constraint that cannot be read as it was meant gets its first error, and no advice. */

@@ -21,6 +21,7 @@ import org.clusterwright.dsl.validation.pacemaker.DrbdRaceChecks;
 import org.clusterwright.dsl.validation.pacemaker.DrbdVersionChecks;
 import org.clusterwright.dsl.validation.pacemaker.ExternalNetworkChecks;
 import org.clusterwright.dsl.validation.pacemaker.GuestImageChecks;
+import org.clusterwright.dsl.validation.pacemaker.GuestSystemChecks;
 import org.clusterwright.dsl.validation.pacemaker.HiddenParameterChecks;
 import org.clusterwright.dsl.validation.pacemaker.IscsiChecks;
 import org.clusterwright.dsl.validation.pacemaker.ListenerChecks;
@@ -81,6 +82,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 
 		// storage and guests
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,
+		GuestSystemChecks.class,
 		DrbdRaceChecks.class, LockManagerChecks.class, RawDeviceChecks.class,
 		IscsiChecks.class, GuestImageChecks.class })
 public class StackRules extends ClusterDslValidator {

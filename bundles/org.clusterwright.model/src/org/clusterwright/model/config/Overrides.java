@@ -36,6 +36,14 @@ public final class Overrides {
 	public record Mistake(Code code, ConfigEntry entry, List<String> args) {
 	}
 
+	/**
+	 * A generated value that a statement has replaced.
+	 *
+	 * @param owner the element that has the attribute, or the set that has the pair
+	 */
+	public record Replaced(ConfigEntry entry, ConfigElement owner, Effective<String> old, String value) {
+	}
+
 	/** The children of an element as they were generated, and what the block has done there so far. */
 	private final class Scope {
 		final Map<List<Object>, Deque<ConfigElement>> unmatched = new HashMap<>();
@@ -58,6 +66,7 @@ public final class Overrides {
 	private final Vocabulary words;
 	private final Map<ConfigElement, Scope> scopes = new LinkedHashMap<>();
 	private final List<Mistake> mistakes = new ArrayList<>();
+	private final List<Replaced> replaced = new ArrayList<>();
 
 	private Overrides(ConfigFile file) {
 		this.file = file;
@@ -67,6 +76,13 @@ public final class Overrides {
 	/** Changes {@code tree} as the design's block for that file says, if it has one. */
 	public static List<Mistake> apply(ConfigFile file, Cluster design, ConfigElement tree) {
 		return file.block(design).map(block -> new Overrides(file).run(block, tree)).orElse(List.of());
+	}
+
+	/** Does the same, and returns what that has replaced. */
+	public static List<Replaced> replacedIn(ConfigFile file, Cluster design, ConfigElement tree) {
+		Overrides overrides = new Overrides(file);
+		file.block(design).ifPresent(block -> overrides.run(block, tree));
+		return overrides.replaced;
 	}
 
 	/** The same for a block that is about one node's copy of corosync.conf. */
@@ -119,16 +135,24 @@ public final class Overrides {
 			} else if (!scope(element).written.add(attribute.get())) {
 				mistake(Code.DUPLICATE_PARAMETER, entry, key);
 			}
-			element.set(attribute.get(), value(entry));
+			set(element, attribute.get(), entry, element);
 		} else if (kind.isSet()) {
 			ConfigElement pair = child(element, words.kind(Vocabulary.PAIR), List.of(key), entry);
 			if (!entry.getValues().isEmpty()) {
-				pair.set("value", value(entry));
+				set(pair, "value", entry, element);
 			}
 			apply(entry, pair);
 		} else {
 			String nearest = Collections.min(words.keys(kind), Comparator.comparingInt(known -> Spelling.distance(key, known)));
 			mistake(Code.CONFIG_UNKNOWN_WORD, entry, key, kind.word().isEmpty() ? file.word() : kind.word(), nearest);
+		}
+	}
+
+	private void set(ConfigElement element, String attribute, ConfigEntry entry, ConfigElement owner) {
+		Effective<String> value = value(entry);
+		Effective<String> old = element.attributes().put(attribute, value);
+		if (old != null && !(old.origin().element() instanceof ConfigEntry)) {
+			replaced.add(new Replaced(entry, owner, old, value.value()));
 		}
 	}
 

@@ -27,6 +27,8 @@ public final class KeptValues {
 	private final RepeatedFacts repeated;
 	private final BondLinks links;
 	private final InterfaceUses interfaces;
+	private final PeerAddresses peers;
+	private final HiddenValues hidden;
 
 	/** Remembers the values as they are. */
 	public KeptValues(Cluster cluster) {
@@ -36,6 +38,8 @@ public final class KeptValues {
 		spaces = new Spaces(effective);
 		links = new BondLinks(effective);
 		interfaces = new InterfaceUses(effective);
+		peers = new PeerAddresses(effective);
+		hidden = new HiddenValues(effective);
 		repeated = new RepeatedFacts(cluster);
 		edited = new EditedElements(cluster);
 	}
@@ -50,6 +54,8 @@ public final class KeptValues {
 		}
 		links.numberNewMembers(now);
 		interfaces.follow(now);
+		peers.follow(now);
+		hidden.giveWay(now);
 		return spaces.affected(new Spaces(now), edited);
 	}
 

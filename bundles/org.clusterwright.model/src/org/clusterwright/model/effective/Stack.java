@@ -129,6 +129,11 @@ public interface Stack {
 		return Optional.empty();
 	}
 
+	/** The values that overrides replace in the stack's own files. */
+	default List<HiddenValue> hiddenValues(EffectiveCluster cluster) {
+		return List.of();
+	}
+
 	NodeFiles files(EffectiveCluster cluster);
 
 	LvmConfiguration lvmConfiguration(EffectiveCluster cluster);

@@ -15,13 +15,13 @@ public record FencingLevel(Map<String, Effective<String>> attributes) {
 	}
 
 	/** The levels with the same key are one topology. */
-	String key() {
+	public String key() {
 		return get("target") + get("target-pattern")
 				+ (get("target-attribute").isEmpty() ? "" : get("target-attribute") + "=" + get("target-value"));
 	}
 
 	/** The fencer takes only 1 to 9; 0 for any other. */
-	int index() {
+	public int index() {
 		Matcher digit = Pattern.compile("\\s*\\+?0*([1-9])\\s*").matcher(get("index"));
 		return digit.matches() ? Integer.parseInt(digit.group(1)) : 0;
 	}

@@ -31,6 +31,7 @@ final class DangerCases {
 		all.addAll(constraints());
 		all.addAll(resources());
 		all.addAll(nodes());
+		all.addAll(overrides());
 		return all;
 	}
 
@@ -146,6 +147,18 @@ final class DangerCases {
 						primitive fa stonith:fence_xvm { params port=a }
 						primitive fb stonith:fence_xvm { params port=b pcmk_host_list=b }
 						"""), "pcmk_host_list=a"));
+	}
+
+	private static List<FixCase> overrides() {
+		String mapped = Designs.read("examples/nfs.cluster").replaceFirst("fence-device pdu1 [^{]*\\{",
+				"$0 option pcmk_host_map \"node1.example.com:5;node2.example.com:6\" ");
+		return List.of(
+				new FixCase("override-contradicts", mapped, "outlet 1"),
+				new FixCase("override-contradicts/plugs", mapped, "outlet 5"),
+				stated("override-contradicts", "service web { start ip 10.0.0.50/24 { option \"ip\" 10.0.0.51 } }\n",
+						"ip 10.0.0.50/24"),
+				new FixCase("fence-level-ignored",
+						ResultCase.design("fencing-level late { target a  devices ipmi_a  index 10 }"), "index 2"));
 	}
 
 	private static FixCase stated(String rule, String statements, String expected) {

@@ -42,6 +42,10 @@ class CorosyncRefusalsTest {
 			"node a { ring1_addr 127.0.1.1 }", "node a { ring1_addr 127.0.1.1 }  node b { ring1_addr 127.0.1.2 }",
 			"node a { ring1_addr 127.0.1.1 }  node b { ring1_addr \"::1\" }",
 			"totem { " + PLAIN + "transport udpu }  node a { ring1_addr 127.0.1.1 }  node b { ring1_addr 127.0.1.2 }",
+			"node b { ring0_addr \"127.0.0.2 # b\" }", "node b { ring0_addr \"127.0.0.2/8\" }",
+			"node b { ring0_addr \"127.0.0.2:5405\" }", "node b { ring0_addr 127.0.0.300 }",
+			"node b { ring0_addr 127.0.0.08 }", "node b { ring0_addr 127.2 }", "node b { ring0_addr \"\" }",
+			"uidgid { gid \"\" }", "uidgid { gid root }",
 			"quorum { wait_for_all yes }", "logging { debug yes }", "logging { timestamp hires }",
 			"logging { timestamp yes }", "logging { syslog_priority loud }", "logging { syslog_priority INFO }",
 			"logging { syslog_facility local4 }", "logging { syslog_facility local9 }", "system { sched_rr on }");

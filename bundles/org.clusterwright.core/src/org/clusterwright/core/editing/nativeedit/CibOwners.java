@@ -28,6 +28,7 @@ import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.ServiceResource;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.MappedPlugs;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -98,6 +99,8 @@ final class CibOwners {
 			found.add(OwnerEdit.rename(cluster, node, typed.value("uname").get()));
 		} else if (!own.tag().equals("nvpair") || Secrets.mayBePassword(name)) {
 			return;
+		} else if (name.equals("cluster-name") && CibStatements.addsDefaults(cluster.design())) {
+			found.add(OwnerEdit.rename(cluster.design(), value));
 		} else if (isAddress(owner) && name.matches("ip|cidr_netmask")) {
 			address((Named) owner, name, value);
 		} else if (subject.value("class").equals(Optional.of("stonith")) && !CibStatements.isStated(subject.origin())) {
@@ -141,6 +144,16 @@ final class CibOwners {
 			if (name.equals("pcmk_delay_base")) {
 				String time = SuggestedOperations.seconds(value) + "s";
 				found.add(OwnerEdit.of(call.design(), "delay " + time, same -> Parameters.set(same, "delay", time)));
+			}
+			if (name.equals("pcmk_host_map")) {
+				found.add(OwnerEdit.of(device, "the plugs and cords of " + value,
+						same -> MappedPlugs.take(same, value)));
+				// The map may be spelled otherwise, or list machines outside the cluster.
+				found.add(OwnerEdit.of(device, "the plugs, cords and option of " + value, same -> {
+					MappedPlugs.take(same, value);
+					Parameters.unset(same, name);
+					Parameters.option(same, name, List.of(value));
+				}));
 			}
 			OwnerEdit.setting(device, name, value).forEach(found::add);
 			found.add(OwnerEdit.of(device, "option " + name + " " + value,

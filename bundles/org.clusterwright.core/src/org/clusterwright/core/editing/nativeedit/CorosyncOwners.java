@@ -83,6 +83,8 @@ final class CorosyncOwners {
 			value.ifPresent(name -> found.add(OwnerEdit.rename(design, name)));
 		} else if (value.isEmpty()) {
 			OwnerEdit.unsetting(own.attributes().get(key).origin()).forEach(found::add);
+		} else if (key.equals("mcastport")) {
+			port(own, value.get());
 		} else if (SECTIONS.containsKey(own.tag())) {
 			// The address of a named host is also in /etc/hosts, where the old one must not stay.
 			if (own.value(key).isPresent() && own.attributes().get(key).origin().element() instanceof Host host) {
@@ -170,6 +172,13 @@ final class CorosyncOwners {
 				&& cluster.replication().resources().stream().flatMap(resource -> resource.hosts().stream())
 						.noneMatch(host -> host.node().design() == owner)) {
 			found.add(OwnerEdit.of(owner, "removed", Removal::remove).withConsequences());
+		}
+	}
+
+	/** The design has the port of link 0, and those of the other links follow it. */
+	private void port(ConfigElement link, String port) {
+		if (link.value("linknumber").or(() -> link.value("ringnumber")).orElse("0").equals("0")) {
+			OwnerEdit.inSection(design, "totem", "port", port).map(OwnerEdit::withConsequences).forEach(found::add);
 		}
 	}
 

@@ -124,6 +124,9 @@ public final class EditableDesign {
 			return refused(Place.START, "The text is too long for this file.");
 		}
 		NativeEdit answer = answer(node, file.get(), edited);
+		if (!isExact) {
+			answer = new SecondTruths(this, TextLines.difference(file.get().content().text(), edited).place()).removedFrom(answer);
+		}
 		return keepsLines ? new NeedlessStatements(language, this, node, path).removedFrom(answer) : answer;
 	}
 

@@ -51,7 +51,7 @@ final class ConfigureFixes {
 					Code.ROLE_NEVER_TAKEN, Code.NOT_PROMOTABLE, Code.NOTIFY_MISSING, Code.INTERLEAVE_MISSING,
 					Code.STONITH_RACE).map(code -> of(code, ConfigureFixes::edit)),
 			Stream.of(Code.ATTRIBUTE_NEVER_SET, Code.OPERATION_IGNORED, Code.FENCE_HOST_UNKNOWN,
-					Code.FENCE_ADDRESS_UNKNOWN).map(code -> of(code, ConfigureFixes::value)),
+					Code.FENCE_ADDRESS_UNKNOWN, Code.FENCE_LEVEL_IGNORED).map(code -> of(code, ConfigureFixes::value)),
 			Stream.of(of(Code.NAME_MISSPELLED, ConfigureFixes::name), of(Code.MONITOR_MISSING, ConfigureFixes::monitor),
 					of(Code.PARAMETER_DIGEST, ConfigureFixes::digests),
 					of(Code.NO_QUORUM_PROVIDER, ConfigureFixes::provider)))

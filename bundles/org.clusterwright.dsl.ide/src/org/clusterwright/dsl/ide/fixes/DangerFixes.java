@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.ConstraintStatement;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.design.ResourceStatement;
 import org.clusterwright.model.design.Service;
@@ -20,9 +22,14 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.design.VmService;
+import org.clusterwright.model.edit.HiddenValues;
+import org.clusterwright.model.edit.MappedPlugs;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -45,6 +52,8 @@ final class DangerFixes {
 				of(Code.PROXY_BACKEND, DangerFixes::otherBackend),
 				of(Code.STARTED_OUTSIDE, DangerFixes::withoutRestart),
 				of(Code.FENCE_PLUG_FIXED, ConfigureFixes::edit),
+				of(Code.OVERRIDE_CONTRADICTS, DangerFixes::giveWay),
+				also(Code.OVERRIDE_CONTRADICTS, "plugs", DangerFixes::takePlugs),
 				of(Code.NODE_ID_MISSING, DangerFixes::keepNodeIds)));
 		for (Code code : List.of(Code.ORDER_CYCLE, Code.RESOURCE_NOWHERE, Code.CLONE_CONFINED,
 				Code.FENCE_DEVICE_BANNED)) {
@@ -62,6 +71,20 @@ final class DangerFixes {
 			rules.add(also(code, "stop", DangerFixes::keepStopped));
 		}
 		return List.copyOf(rules);
+	}
+
+	private static Stream<Cure> giveWay(Problem problem) {
+		return problem.change(Statement.class, "Generate the value that the forms show", override -> HiddenValues
+				.in(Stacks.effective((Cluster) EcoreUtil.getRootContainer(override))).stream()
+				.filter(value -> value.override() == override).toList().forEach(value -> value.giveWay().run()));
+	}
+
+	private static Stream<Cure> takePlugs(Problem problem) {
+		return problem.at(FenceDevice.class).stream().flatMap(found -> problem.change(found,
+				"Move the methods and cords to the outlets of this map",
+				device -> Stream.concat(Settings.text(device, "pcmk_host_map").stream(), Parameter.options(device)
+						.stream().filter(option -> option.key().equals("pcmk_host_map")).map(Parameter::value))
+						.findFirst().ifPresent(map -> MappedPlugs.take(device, map.value()))));
 	}
 
 	private static Stream<Cure> keepStopped(Problem problem) {

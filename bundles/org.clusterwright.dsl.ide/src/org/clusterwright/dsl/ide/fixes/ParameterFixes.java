@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.GuestSystems;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -16,6 +17,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
+import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.model.values.Spelling;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
@@ -32,6 +34,7 @@ final class ParameterFixes {
 			of(Code.UNKNOWN_SECTION, ParameterFixes::nearestSection),
 			of(Code.ONE_VALUE_ONLY, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Keep only '" + Settings.text(s.getValues().get(0)) + "'",
 					x -> x.getValues().subList(1, x.getValues().size()).clear()))),
+			of(Code.GUEST_SYSTEM_UNKNOWN, ParameterFixes::system),
 			of(Code.BAD_VALUE, ParameterFixes::value),
 			also(Code.BAD_VALUE, "default", ParameterFixes::byDefault));
 
@@ -62,6 +65,11 @@ final class ParameterFixes {
 
 	private static Stream<Cure> value(Problem problem) {
 		return spec(problem).stream().flatMap(s -> problem.at(TextValue.class).stream().flatMap(v -> repaired(problem, v, ValueRepair.of(s.type(), v.getText()))));
+	}
+
+	private static Stream<Cure> system(Problem problem) {
+		return problem.at(TextValue.class).stream().flatMap(name -> repaired(problem, name,
+				GuestSystems.nearest(Stacks.effective(problem.cluster()).stack().name(), name.getText(), MOST)));
 	}
 
 	static Stream<Cure> repaired(Problem problem, TextValue value, List<String> texts) {

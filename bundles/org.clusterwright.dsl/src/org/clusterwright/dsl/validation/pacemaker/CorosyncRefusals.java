@@ -99,7 +99,29 @@ final class CorosyncRefusals {
 				&& number(section, key).filter(number -> number <= most).isEmpty()) {
 			refuse(key + " must be a plain number" + (most < Long.MAX_VALUE ? " up to " + most : "")
 					+ ", not '" + text + "'", value);
+		} else if (path.matches("node ring[0-7]_addr") && !mayResolve(text.strip())) {
+			refuse(key + " must be an address or a host name, not '" + text + "'"
+					+ (text.contains("#") ? "; a comment needs a line of its own" : ""), value);
+		} else if (path.matches("uidgid [ug]id") && text.isBlank()) {
+			refuse(key + " is empty", value);
 		}
+	}
+
+	/** Corosync asks getaddrinfo, which also takes the short and octal forms of inet_aton. */
+	private static boolean mayResolve(String text) {
+		if (text.contains(":")) {
+			return AddressOwners.address(text.replaceFirst("%[\\w.-]+$", "")).isPresent();
+		} else if (!text.matches("[0-9.]+")) {
+			return text.matches("[\\w.-]+");
+		}
+		String[] parts = text.split("\\.", -1);
+		for (int i = 0; i < parts.length; i++) {
+			long most = i < parts.length - 1 ? 255 : (1L << 8 * (5 - parts.length)) - 1;
+			if (parts.length > 4 || !parts[i].matches("0[0-7]{0,11}|[1-9][0-9]{0,9}") || Long.decode(parts[i]) > most) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	private void transport() {

@@ -1,6 +1,7 @@
 package org.clusterwright.dsl.validation.pacemaker;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -16,10 +17,13 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Configure;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.HiddenValues;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.eclipse.emf.ecore.EObject;
 import org.eclipse.xtext.validation.Check;
 
 /** Finds parameters that never reach the CIB, as when a timeout is set in an imported design that overrides it. */
@@ -32,10 +36,13 @@ public class HiddenParameterChecks extends DslChecks {
 		}
 		EffectiveCluster cluster = effective(block);
 		ResourceGraph result = CibTree.graph(cluster);
+		List<EObject> contradicted = HiddenValues.in(cluster).stream().filter(HiddenValue::isContradiction)
+				.map(value -> value.hidden().origin().element()).toList();
 		for (CibResource derived : new ResourceGraph(new CibView(CibTree.derived(cluster))).resources()) {
 			result.resource(derived.id()).filter(actual -> !actual.isFenceDevice()).ifPresent(actual -> {
 				Map<Setting, String> hidden = written(derived);
 				hidden.keySet().removeAll(written(actual).keySet());
+				contradicted.forEach(hidden::remove);
 				hidden.forEach((setting, value) -> {
 					if (values(actual).noneMatch(other -> other.value().equals(value) && other.isSet())) {
 						report(Code.CONFIG_HIDES, setting, Literals.SETTING__VALUES, setting.getKey(), derived.id());

@@ -29,6 +29,7 @@ import org.clusterwright.model.design.DesignFactory;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.Node;
+import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -38,6 +39,7 @@ import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.FenceTarget;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.fencing.StonithDevice;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.findings.Severity;
@@ -172,9 +174,18 @@ public class OverrideSafetyChecks extends DslChecks {
 			case FenceTarget.OfNode target when target.node() != victim -> Optional.of(target.node().name().value());
 			case FenceTarget.Outlet outlet when !outlet.fed().isEmpty() && !outlet.fed().contains(victim) ->
 				Optional.of(outlet + ", which feeds " + Wording.list(outlet.fed().stream().map(n -> n.name().value()).sorted().toList()));
+			// A method that names a plug has the checks of methods.
+			case FenceTarget.Outlet outlet when outlet.fed().isEmpty() && outlet.isDescribed() && !namesPlug(cluster, device, victim)
+					&& Statements.all(victim.design(), Psu.class).stream().anyMatch(cord -> cord.getPdu() == outlet.pdu().get() && cord.getOutlet() != null) ->
+				Optional.of(outlet + ", although its cord is in another outlet");
 			default -> Optional.empty();
 		};
 		return hit.map(what -> "to fence " + victim.name().value() + ", " + device.id() + " would switch off " + what);
+	}
+
+	private static boolean namesPlug(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {
+		return cluster.fencing().methods(victim).stream().flatMap(method -> method.calls().stream()).anyMatch(call -> call.plug().isPresent()
+				&& call.device().filter(called -> device.id().startsWith(called.name().value())).isPresent());
 	}
 
 	private static EffectiveFenceCall asCall(EffectiveCluster cluster, ConfigElement device, EffectiveNode victim) {

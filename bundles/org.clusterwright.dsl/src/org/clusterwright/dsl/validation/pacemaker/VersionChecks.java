@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 import org.clusterwright.dsl.validation.ForStack;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.catalog.StackFamily;
+import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.config.CibSchema;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.effective.ClusterVersions;
@@ -82,6 +84,24 @@ public class VersionChecks extends ResultChecks {
 				}
 			});
 		});
+	}
+
+	/** Within one major version, the schema is raised as far as is needed. */
+	@Check
+	public void schemaHasIt(Cluster design) {
+		ConfigElement cib = CibTree.view(effective(design)).root();
+		Effective<String> name = cib.attributes().get(CibSchema.KEY);
+		CibSchema schema = name == null ? null : CibSchema.parse(name.value()).orElse(null);
+		// What an old Pacemaker lacks has its own advice.
+		if (schema == null || schema.major() >= 3 || !CibStatements.isWritten(name.origin())
+				|| StatedVersions.of(effective(design)).pacemakerIsBefore("2")) {
+			return;
+		}
+		cib.children("configuration").stream().flatMap(ConfigElement::all)
+				.filter(element -> schema.isBefore(CibSchema.neededBy(element)))
+				.forEach(element -> at(Code.VERSION_LACKS, element.origin(), "The schema " + schema,
+						"all that this " + element.tag() + " uses", "run \"cibadmin --upgrade --force\" on a node, "
+								+ "and import the CIB again"));
 	}
 
 	private static Stream<String> words(ConfigElement element) {

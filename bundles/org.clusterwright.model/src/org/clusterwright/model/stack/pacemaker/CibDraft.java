@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.text.AsciiWords;
@@ -30,6 +32,7 @@ final class CibDraft {
 	final ConfigElement resources;
 	final ConfigElement constraints;
 	final List<Deviation> deviations = new ArrayList<>();
+	final List<HiddenValue> hidden = new ArrayList<>();
 	private final Set<String> ids = new HashSet<>();
 
 	CibDraft(EffectiveCluster cluster, Origin origin) {
@@ -115,6 +118,9 @@ final class CibDraft {
 	}
 
 	private void attributes(ConfigElement owner, String tag, NameValues values) {
+		values.replaced().forEach((name, old) -> Optional.ofNullable(values.pairs().get(name))
+				.flatMap(value -> OverriddenValues.ofOption(cluster, name, owner.id(), old, value))
+				.ifPresent(hidden::add));
 		if (!values.pairs().isEmpty()) {
 			pairs(owner.add(tag, owner.origin()).set("id", id(owner.id() + "-" + tag)), values);
 		}

@@ -1,5 +1,6 @@
 package org.clusterwright.model.stack.pacemaker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
@@ -116,6 +118,7 @@ public final class CibTree {
 		ConfigElement tree = copy(cached(cluster).root);
 		Overrides.apply(ConfigFile.CIB, cluster.design(), tree);
 		ParameterDigests.blank(tree);
+		StatedSchema.apply(tree);
 		return tree;
 	}
 
@@ -198,6 +201,15 @@ public final class CibTree {
 	/** Whether a service with {@code autostart no} starts anyway, because it only had to wait for its storage. */
 	static boolean ignoresAutostart(EffectiveCluster cluster, EffectiveService service) {
 		return !service.isStated() && cached(cluster).services.racesStorage(service);
+	}
+
+	/** The values that options and the {@code configure} block replace. */
+	static List<HiddenValue> hiddenValues(EffectiveCluster cluster) {
+		List<HiddenValue> hidden = new ArrayList<>(cached(cluster).cib.hidden);
+		if (ConfigFile.CIB.block(cluster.design()).isPresent()) {
+			hidden.addAll(OverriddenValues.in(ConfigFile.CIB, cluster, copy(cached(cluster).root)));
+		}
+		return hidden;
 	}
 
 	private static CibTree cached(EffectiveCluster cluster) {

@@ -23,6 +23,7 @@ import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Address;
+import org.clusterwright.model.values.Counts;
 
 /** corosync.conf as a tree, laid out as {@code pcs cluster setup} writes it. Keys are attributes, and the root has no tag. */
 public final class CorosyncTree {
@@ -71,8 +72,8 @@ public final class CorosyncTree {
 		}
 		written("totem", "on", "off").forEach(section::set);
 		section.attributes().remove("port");
-		Effective<Long> port = cluster.quorum().port();
-		for (int link = 0; port.isSet() && link < Math.max(1, totem.links().size()); link++) {
+		Effective<Long> port = cluster.daemons().section("totem").flatMap(s -> Settings.parsed(s, "port", Counts::parse)).orElse(null);
+		for (int link = 0; port != null && link < Math.max(1, totem.links().size()); link++) {
 			section.add("interface", fixed).set(totem.hasRings() ? "ringnumber" : "linknumber", String.valueOf(link)).set("mcastport", new Effective<>(String.valueOf(port.value() + link), port.origin()));
 		}
 	}

@@ -98,7 +98,7 @@ final class DaemonPorts {
 				.map(p -> new PortRange(p - below, p));
 	}
 
-	private static Optional<Effective<Integer>> configuredPort(ConfigElement corosync, int link) {
+	static Optional<Effective<Integer>> configuredPort(ConfigElement corosync, int link) {
 		return corosync.child("totem").stream().flatMap(t -> t.children("interface").stream())
 				.filter(i -> i.value("linknumber").or(() -> i.value("ringnumber")).orElse("0").equals(String.valueOf(link))).map(i -> i.attributes().get("mcastport"))
 				.filter(p -> p != null && p.value().matches("[1-9][0-9]{0,4}") && ValueType.PORTS.accepts(p.value())).map(p -> p.map(Integer::valueOf)).findFirst();

@@ -14,13 +14,13 @@ import org.clusterwright.model.effective.DrbdDialect;
  */
 public enum Distribution {
 	// Stack, vendor, release, Pacemaker, PostgreSQL, default DRBD, traits.
-	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9),
+	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9, Trait.ADDRESS_CHECKS_LINK),
 	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG,
 			Trait.PORTBLOCK_BUG, Trait.EXPORTFS_NEEDS_FSID),
 	DEBIAN13(StackName.DEBIAN13, Vendor.DEBIAN, "13", "3.0.0", 17, DrbdDialect.V8_4, Trait.OLD_FENCE_PEER_HANDLER,
 			Trait.IGNORES_SYSCTL_CONF, Trait.RECOMMENDS_ALL_FENCE_AGENTS, Trait.APT_USES_SQV),
 	EL10(StackName.EL10, Vendor.EL, "10", "3.0.0", 16, DrbdDialect.V9, Trait.NO_LOCK_MANAGER, Trait.CONFINED_KERNEL,
-			Trait.EXTRA_DRBD_POLICY, Trait.NEW_FENCING_NAMES),
+			Trait.EXTRA_DRBD_POLICY, Trait.NEW_FENCING_NAMES, Trait.ADDRESS_CHECKS_LINK),
 	UBUNTU2404(StackName.UBUNTU2404, Vendor.UBUNTU, "24.04", "2.1.6", 16, DrbdDialect.V8_4, Trait.SPLIT_KERNEL_MODULES,
 			Trait.RESTARTS_AFTER_UPDATES, Trait.PORTBLOCK_BUG),
 	/** Its design states the version of Pacemaker; this one is the default. */

@@ -222,7 +222,8 @@ final class FenceResources {
 	private void checkHosts(Instance instance, ConfigElement primitive) {
 		StonithDevice listed = new StonithDevice(primitive.id(), CibView.agent(primitive), CibView.parameters(primitive), false);
 		instance.targets().forEach((node, plug) -> {
-			if (!listed.lists(node.uname().value()) || !plug.map(Effective::value).orElse("").replace("\\", "").equals(listed.plug(node.uname().value()).orElse(""))) {
+			// Another plug is for HostMaps to find.
+			if (!listed.lists(node.uname().value()) || plug.isPresent() != listed.plug(node.uname().value()).isPresent()) {
 				cib.report(Code.CIB_IMPOSSIBLE, primitive.origin(), "The hosts of " + primitive.id() + " do not agree with the fence methods of "
 						+ node.name().value() + "; correct its option pcmk_host_list or pcmk_host_map, or remove that to have it derived");
 			}

@@ -12,6 +12,7 @@ import org.clusterwright.model.effective.Parameter;
 final class NameValues {
 	private final Origin origin;
 	private final Map<String, Effective<String>> pairs = new LinkedHashMap<>();
+	private final Map<String, Effective<String>> replaced = new LinkedHashMap<>();
 
 	/** {@code origin} is that of values that have none of their own. */
 	NameValues(Origin origin) {
@@ -19,7 +20,10 @@ final class NameValues {
 	}
 
 	NameValues put(String name, Effective<String> value) {
-		pairs.put(name, value);
+		Effective<String> old = pairs.put(name, value);
+		if (old != null) {
+			replaced.put(name, old);
+		}
 		return this;
 	}
 
@@ -32,8 +36,14 @@ final class NameValues {
 	}
 
 	NameValues putAll(NameValues others) {
-		pairs.putAll(others.pairs);
+		others.pairs.forEach(this::put);
+		replaced.putAll(others.replaced);
 		return this;
+	}
+
+	/** The values that later ones have replaced. */
+	Map<String, Effective<String>> replaced() {
+		return replaced;
 	}
 
 	Map<String, Effective<String>> pairs() {

@@ -35,6 +35,7 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.NetworkDialect;
@@ -261,6 +262,11 @@ public final class PacemakerStack implements Stack {
 					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();
 			default -> Optional.empty();
 		};
+	}
+
+	@Override
+	public List<HiddenValue> hiddenValues(EffectiveCluster cluster) {
+		return OverriddenValues.all(cluster);
 	}
 
 	@Override

@@ -67,6 +67,18 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 		return (ServiceLayout.isLayoutKey(key) || catalog.spec(service.design(), key).isEmpty()) && catalog.retired(Catalog.blockName(service.design()), key).isEmpty();
 	}
 
+	/**
+	 * Whether a member may get a failure-timeout that nobody has asked for. A service that fails back would be
+	 * interrupted each time to try a node on which it cannot start, and one that is to stay down would start again.
+	 */
+	boolean mayForgetFailures() {
+		return domain().filter(d -> d.ordered().value() && !d.noFailback().value()).isEmpty() && onFailure().isEmpty()
+				&& service.parameter("restart-expire-time").isEmpty()
+				&& Parameter.options(service.design()).stream().noneMatch(o -> o.key().equals("failure-timeout"))
+				&& cib.cluster.daemons().written("resource-defaults").stream()
+						.noneMatch(p -> p.key().equals("failure-timeout"));
+	}
+
 	Map<String, String> onFailure() {
 		return recovery("disable").isPresent() ? Map.of("on-fail", "stop") : Map.of();
 	}
@@ -92,7 +104,8 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 			// Pacemaker would take that node, and push the rival off it.
 			boolean last = cib.cluster.services().isRivalsHome(service, member.node());
 			cib.locate(id, member.node(), last ? "1" : String.valueOf(BEST + 1 - priority.apply(member)),
-					Origin.derived(member.design(), last ? "the last choice, because of 'avoid-mode hard'" : "101 minus the priority in the failover domain"));
+					Origin.derived(member.design(), last ? "the last choice, because of 'avoid-mode hard'" : "101 minus the priority in the failover domain",
+							Origin.derived(member.design(), "its priority")));
 		}
 	}
 

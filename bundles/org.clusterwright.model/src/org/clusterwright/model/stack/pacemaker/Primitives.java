@@ -98,7 +98,7 @@ final class Primitives {
 	}
 
 	/** Returns the primitive's id. */
-	String write(ConfigElement group, EffectiveService service, EffectiveResource resource, Map<String, String> onFailure, NameValues meta) {
+	String write(ConfigElement group, EffectiveService service, EffectiveResource resource, Policy policy, NameValues meta) {
 		EffectiveResource defined = cluster.services().definition(resource);
 		Effective<String> agent = agent(resource).orElseThrow();
 		if (!AGENT.matcher(agent.value()).matches()) {
@@ -121,7 +121,7 @@ final class Primitives {
 				.orElseGet(() -> cib.id(name(resource), origin));
 		// These agents advise 10 s, but run targetcli up to three times for each initiator, under one lock for all targets.
 		ResourceType.Timing timing = defined.type().startsWith("iSCSI") ? new ResourceType.Timing("60s", "60s", "10s", "20s") : type.timing();
-		List<Operation> operations = new ArrayList<>(Operation.usual(resource.design(), timing, times, onFailure));
+		List<Operation> operations = new ArrayList<>(Operation.usual(resource.design(), timing, times, policy.onFailure()));
 		ReplicatedPostgres.of(cluster, resource).ifPresent(postgres -> {
 			parameters.put("node_list", postgres.nodeList());
 			operations.addAll(postgres.operations(operations.getLast()));
@@ -130,8 +130,10 @@ final class Primitives {
 			operations.addAll(ServiceLayout.promotion(operations));
 		}
 		ConfigElement primitive = cib.primitive(group, id, agent, parameters);
-		cib.meta(primitive, meta);
+		AddressLinkCheck link = new AddressLinkCheck(cib, primitive);
+		cib.meta(primitive, link.withRetry(meta, policy));
 		cib.operations(primitive, operations);
+		link.turnOff();
 		return id.value();
 	}
 

@@ -281,7 +281,7 @@ final class ServiceResources {
 	}
 
 	private String write(Unit unit, Policy policy, EffectiveResource member, ConfigElement parent, NameValues meta) {
-		String id = primitives.write(parent, unit.first(), member, policy.onFailure(), meta);
+		String id = primitives.write(parent, unit.first(), member, policy, meta);
 		claim(unit, member);
 		// A second volume is nested in the first one's mount, which DRBD itself does not need.
 		member.tree().filter(inner -> !member.type().equals("fs") || !inner.type().equals("drbd"))
@@ -405,7 +405,7 @@ final class ServiceResources {
 								"'monitor-link' for an address outside the design's networks", "Add its network."));
 	}
 
-	/** IPaddr2 does not look at the link. ethmonitor does, and keeps the result in a node attribute. */
+	/** IPaddr2 is not to look at the link. ethmonitor does, and keeps the result in a node attribute. */
 	private void linkMonitors(EffectiveService service, String id) {
 		Map<String, Origin> links = new LinkedHashMap<>();
 		definitions(service).forEach(ip -> ip.parameter("monitor-link").map(NameValues::text).filter(m -> m.value().equals("true")).ifPresent(on -> primitives.network(ip)
@@ -413,16 +413,17 @@ final class ServiceResources {
 						() -> unknownLink(ip, on.origin()))));
 		links.forEach((link, origin) -> {
 			String attribute = "ethmonitor-" + link;
+			Origin ofNetwork = Origin.derived(origin.element(), "the link of the address's network", origin);
 			if (monitoredLinks.add(link)) {
 				Effective<String> monitor = cib.id(attribute, origin);
 				ConfigElement primitive = cib.primitive(cib.cloneOf(monitor.value(), origin, new NameValues(origin)), monitor, new Effective<>("ocf:heartbeat:ethmonitor", origin),
-						new NameValues(origin).put("interface", link).put("link_status_only", "true"));
+						new NameValues(origin).put("interface", new Effective<>(link, ofNetwork)).put("link_status_only", "true"));
 				cib.operations(primitive, Operation.usual(origin.element(), ETHMONITOR, List.of(), Map.of()));
 			}
 			ConfigElement location = cib.constraints.add("rsc_location", origin).set("id", cib.id("location-" + id + "-" + link)).set("rsc", id);
 			ConfigElement rule = location.add("rule", origin).set("id", cib.id(location.id() + "-rule")).set("score", "-INFINITY");
 			// Not "ne 1": the attribute is missing wherever the monitor is stopped or broken, and that must not stop the service.
-			rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", attribute).set("operation", "eq").set("value", "0");
+			rule.add("expression", origin).set("id", cib.id(rule.id() + "-expr")).set("attribute", new Effective<>(attribute, ofNetwork)).set("operation", "eq").set("value", "0");
 		});
 	}
 }

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.catalog.ValueType;
+import org.clusterwright.model.config.CibSchema;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.Effective;
@@ -69,8 +70,14 @@ public final class StatedVersions {
 	/** Gives a CIB the schema of the design's Pacemaker, and before 2.1 the names that the roles had then. */
 	static void adapt(EffectiveCluster cluster, ConfigElement cib) {
 		ClusterVersions versions = of(cluster);
-		schema(versions).ifPresent(schema -> cib.set("validate-with", "pacemaker-" + schema.name())
-				.set("crm_feature_set", schema.featureSet()));
+		Optional<CibSchema> stated = cib.value(CibSchema.KEY).flatMap(CibSchema::parse);
+		schema(versions).ifPresent(schema -> {
+			CibSchema newest = CibSchema.parse("pacemaker-" + schema.name()).orElseThrow();
+			if (stated.filter(own -> own.isBefore(newest)).isEmpty()) {
+				cib.set(CibSchema.KEY, newest.toString());
+			}
+			cib.set("crm_feature_set", schema.featureSet());
+		});
 		if (versions.pacemakerIsBefore("2.1")) {
 			cib.all().forEach(element -> element.attributes().replaceAll((name, value) -> isRole(element, name)
 					? value.map(role -> OLD_ROLES.getOrDefault(role, role)) : value));

@@ -151,8 +151,9 @@ final class StorageResources {
 		List<EffectiveNode> nodes = cluster.volumes().nodesOf(resource.design());
 		Effective<String> id = KeptIds.id(cib, resource.design()).orElseGet(() -> cib.id("drbd-" + resource.name().value(), origin));
 		ConfigElement clone = cib.cloneOn(nodes, KeptIds.cloneId(cib, resource.design(), id.value(), origin), origin, new NameValues(origin).put("promotable", "true")
-				.put("promoted-max", cluster.replication().isDualPrimary(resource) ? "2" : "1").put("promoted-node-max", "1")
-				.put("clone-max", String.valueOf(nodes.size())).put("clone-node-max", "1").put("notify", "true"));
+				.put("promoted-max", Effective.derived(cluster.replication().isDualPrimary(resource) ? "2" : "1", at, "whether the DRBD resource is dual-primary", origin))
+				.put("promoted-node-max", "1")
+				.put("clone-max", Effective.derived(String.valueOf(nodes.size()), at, "the nodes of the DRBD resource", origin)).put("clone-node-max", "1").put("notify", "true"));
 		ConfigElement primitive = cib.primitive(clone, id, new Effective<>("ocf:linbit:drbd", origin), new NameValues(origin).put("drbd_resource", resource.name()));
 		List<Parameter> written = started("drbd").filter(r -> Primitives.text(r, "resource").filter(resource.name().value()::equals).isPresent())
 				.flatMap(r -> everyUse(r).stream()).toList();

@@ -30,5 +30,7 @@ public enum Trait {
 	/** Pacemaker recommends every fence agent, and with their cloud libraries come over 2 GB of other packages. */
 	RECOMMENDS_ALL_FENCE_AGENTS,
 	/** apt checks signatures with sqv, so a minimal system has no gpgv. */
-	APT_USES_SQV
+	APT_USES_SQV,
+	/** Its IPaddr2 may fail without a link, as that of resource-agents 4.17 does. EL9 has that change as a patch. */
+	ADDRESS_CHECKS_LINK
 }

@@ -63,7 +63,7 @@ final class VoteQuorum implements Quorum {
 
 	@Override
 	public Effective<Long> port() {
-		return number("totem", "port").orElseGet(() -> Effective.byDefault(cluster.catalog().defaultNumber("totem", "port"), cluster.design(), "corosync.conf(5)"));
+		return DaemonPorts.configuredPort(CorosyncTree.of(cluster), 0).map(port -> port.map(Integer::longValue)).orElseGet(() -> Effective.byDefault(cluster.catalog().defaultNumber("totem", "port"), cluster.design(), "corosync.conf(5)"));
 	}
 
 	private Optional<Effective<Long>> number(String section, String key) {

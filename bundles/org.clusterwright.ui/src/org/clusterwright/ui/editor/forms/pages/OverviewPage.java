@@ -99,7 +99,8 @@ public final class OverviewPage extends DesignFormPage {
 		section.text("port", OverviewMessages.overview_port, in("cman", "port"));
 		section.text("keyfile", OverviewMessages.overview_keyfile, in("cman", "keyfile"));
 		section.choice("totem-transport", OverviewMessages.overview_transport, in("totem", "transport"));
-		section.text("totem-port", OverviewMessages.overview_port, in("totem", "port"));
+		section.text("totem-port", OverviewMessages.overview_port, in("totem", "port")
+				.derivedBy((cluster, _) -> Optional.of(cluster.quorum().port())));
 		section.choice("crypto-cipher", OverviewMessages.overview_cipher, in("totem", "crypto-cipher"));
 		section.choice("crypto-hash", OverviewMessages.overview_hash, in("totem", "crypto-hash"));
 	}
