@@ -67,6 +67,7 @@ public record CibPush(String node, PredictedCluster forecast, UnaryOperator<CibE
 	 */
 	public static List<ResourceChange> add(PredictedCluster forecast, StepBuilder step, String node,
 			UnaryOperator<CibElement> edit, String manual, List<String> mustStop) throws IOException {
+		SchemaRaise.addIfNeeded(forecast, step, node, edit);
 		LiveCib cib = forecast.live();
 		List<CibDifference> differences = CibDifference.between(forecast.cib(), edit.apply(forecast.cib()),
 				cib.secrets());

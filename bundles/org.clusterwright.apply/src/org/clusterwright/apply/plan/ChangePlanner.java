@@ -170,6 +170,7 @@ public final class ChangePlanner {
 		if (hasSteps) {
 			new SiteWork(draft).add();
 			new AbsentParts(draft).finish();
+			new GuessCheck(draft).checkSystem();
 			new ScopeCheck(draft).noteWhatCannotBeUndone();
 			new ScopeCheck(draft).warnOfReturningDangers();
 			if (!draft.isOffline()) {

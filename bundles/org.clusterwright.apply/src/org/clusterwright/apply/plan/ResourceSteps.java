@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.clusterwright.apply.act.CibPush;
 import org.clusterwright.apply.act.ReadyToStart;
 import org.clusterwright.apply.act.RenewContainers;
+import org.clusterwright.apply.act.SchemaRaise;
 import org.clusterwright.apply.act.StopCluster;
 import org.clusterwright.apply.cib.CibDifference;
 import org.clusterwright.apply.cib.CibEdits;
@@ -119,6 +120,7 @@ final class ResourceSteps {
 		if (differences.isEmpty() && own.isEmpty()) {
 			return;
 		}
+		new GuessCheck(draft).checkLoad(before, load.apply(before));
 		StepBuilder step = draft.step(StepKind.RESOURCES, forecast.isStopped() ? "Start the services"
 				: "Change the cluster's resources");
 		List<CibDifference> designed = differences.stream().filter(difference -> own.keySet().stream()
@@ -130,6 +132,7 @@ final class ResourceSteps {
 		// The copy on the nodes is the base of the next merge, so it stays pending until the cluster has it.
 		List<FileChange> copies = draft.take(file -> file.kind() == FileKind.CIB);
 		step.install(copies);
+		SchemaRaise.addIfNeeded(forecast, step, speaker, load);
 		ReadyToStart.addBeforeLoad(forecast, step, load);
 		List<ResourceChange> changes = new ArrayList<>(stopRemoved(step));
 		changes.addAll(containers.add(step));

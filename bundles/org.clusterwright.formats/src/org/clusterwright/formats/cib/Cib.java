@@ -23,10 +23,13 @@ import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.text.DataLines;
 
 /** The configuration to load into Pacemaker, and the step that loads it. Pacemaker does not read the file, so it never holds the value of a secret. */
 public final class Cib implements EditableFormat, ImportableFormat {
 	public static final NativePath PATH = new NativePath("/etc/pacemaker/cib.xml");
+	/** Defines the shell functions schema_is_before and raise_schema. */
+	public static final String RAISE_SCHEMA = DataLines.text(Cib.class, "raise-schema.sh");
 	private static final Pattern ROOT = Pattern.compile("<(?:cib|crm_config)[\\s/>]");
 
 	@Override

@@ -2,18 +2,22 @@ package org.clusterwright.formats.cib;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Procedure;
 import org.clusterwright.formats.SecretLines;
 import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
+import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.CibStatements;
+import org.clusterwright.model.config.CibSchema;
 import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Secrets;
+import org.clusterwright.model.guesses.ImportGuess;
 import org.clusterwright.model.stack.pacemaker.CibTree;
 import org.clusterwright.model.stack.pacemaker.Locking;
 import org.clusterwright.model.text.DataLines;
@@ -39,7 +43,11 @@ final class LoadStep {
 		script.line("backups=" + ShellWords.quote("/var/lib/clusterwright/" + cluster.name().value()));
 		script.line("locking=" + ShellWords.quote(String.join(" ", Locking.resourceIds(cluster))));
 		script.line("luns=" + ShellWords.quote(String.join(" ", DataPlaces.lunParameters())));
-		script.out().put(fixed, SecretLines.shell());
+		script.line("guessed=" + ShellWords.quote(ImportGuess.in(cluster.design()).stream().filter(ImportGuess.OF_STARTS::contains)
+				.map(ImportGuess::word).collect(Collectors.joining(", "))));
+		script.line("unlisted=" + (cluster.lacks(Unimported.NODE_ATTRIBUTES) ? "1" : "''"));
+		script.line("schema=" + CibSchema.neededByAll(CibTree.view(cluster).root()));
+		script.out().put(fixed, SecretLines.shell()).put(fixed, Cib.RAISE_SCHEMA);
 		script.line("# shellcheck disable=SC2016 # an awk program");
 		CibOwnership ownership = CibTree.ownership(cluster);
 		String merge = "BEGIN {\n\tPASSWORD_NAMES = \"" + Secrets.PASSWORD_NAMES + "\"\n\tHARMLESS_NAMES = \""

@@ -172,6 +172,14 @@ if [ "$mode" = --check ]; then
 	exit 0
 fi
 
+[ -z "$guessed" ] || [ -n "$dry" ] ||
+	refuse "import has only guessed this: $guessed. Check that in the design, and delete it after 'guessed'. $outcome"
+for element in ${unlisted:+utilization acl_target acl_group}; do
+	case $live in *"<$element "*)
+		grep -q "<$element " "$work/cib.xml" ||
+			refuse "this would remove the cluster's $element, which import has not seen. Import its CIB. $outcome" ;;
+	esac
+done
 for name in $(say "$renewed" | tr , ' '); do
 	grep -Fq "@SECRET($name)@" "$work/cib.xml" || refuse "the CIB has no secret $name. $outcome"
 done
@@ -194,6 +202,7 @@ if [ "$mode" != --replace ]; then
 	grep -vE '^cluster: (dc-version|cluster-infrastructure|have-watchdog)=' "$work/kept" > "$work/own" 2> /dev/null || :
 	show own "Kept from the running cluster:"
 	after=$(merged merged)
+	! schema_is_before "$schema" || raise_schema "$schema" || refuse "Pacemaker refused the schema $schema. $outcome"
 	# In one step: loaded section by section, resources would start before their constraints exist.
 	replace_with "$after"
 	say "Loaded. Watch it start with crm_mon."
@@ -278,6 +287,14 @@ fi
 show dropped "Removed, because the design does not have them:"
 show lost "Lost, because their group or clone has a new name or is gone. Its members are no longer held by them:"
 
+raises=
+if schema_is_before "$schema"; then
+	raises=1
+	say "The CIB's schema is raised from $own_schema to $schema first, which every node's Pacemaker must have."
+	sed "s/ validate-with=\"[^\"]*\"/ validate-with=\"$schema\"/" "$work/head" > "$work/raised"
+	mv "$work/raised" "$work/head"
+fi
+
 ask_devices
 renew_digests
 simulate current status
@@ -354,6 +371,11 @@ push() { # task
 
 admin_epoch=$(version admin_epoch)
 epoch=$(version epoch)
+if [ -n "$raises" ]; then
+	require_unchanged
+	raise_schema "$schema" || refuse "Pacemaker refused the schema $schema. $outcome"
+	epoch=$((epoch + 1))
+fi
 if [ -s "$work/stopping.actions" ]; then
 	push stopping
 	outcome="The resources to be removed are disabled, and nothing else was loaded"

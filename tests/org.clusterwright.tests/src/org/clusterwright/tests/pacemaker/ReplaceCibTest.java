@@ -120,6 +120,14 @@ class ReplaceCibTest {
 	}
 
 	@Test
+	void anOldSchemaIsRaisedForWhatTheDesignUses() throws IOException {
+		Files.writeString(folder.resolve("live.xml"), live().replaceFirst("pacemaker-3\\.[0-9]+", "pacemaker-3.2")
+				.replace("Unpromoted", "Slave").replace("Promoted", "Master"));
+		assertSays(load(SECRETS, "--replace --yes").assertOk().output(), "raised from pacemaker-3.2 to pacemaker-3.7");
+		assertSays(live(), "pacemaker-3.7", "Promoted");
+	}
+
+	@Test
 	void anotherDeviceNeedsACopyOrItsOwnConsent() throws IOException {
 		changeDesign(cib -> cib.replace("/dev/drbd0", "/dev/drbd1"));
 		assertSays(refused(SECRETS, "--replace --yes --leave-files /srv"), "--leave-files /srv/nfs.");
