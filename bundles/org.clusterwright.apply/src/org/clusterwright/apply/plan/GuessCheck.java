@@ -20,9 +20,20 @@ import org.clusterwright.model.guesses.ImportGuess;
 
 /** Refuses to change a cluster by what an import has only guessed, and to remove what it could not see. */
 record GuessCheck(Draft draft) {
+	private record OrderedSet(String kind, List<String> members) {
+		List<String> sharedWith(OrderedSet other) {
+			return members.stream().filter(Set.copyOf(other.members)::contains).toList();
+		}
+	}
+
 	/** @param before the cluster's CIB, and {@code after} what the plan makes of it */
 	void checkLoad(CibElement before, CibElement after) {
 		Set<ImportGuess> guesses = ImportGuess.in(draft.cluster().design());
+		if (!draft.isBuild()) {
+			// Any difference from the cluster may come from a command that has never run there.
+			Stream.of(ImportGuess.PUSHED, ImportGuess.CONDITIONS).filter(guesses::contains)
+					.forEach(guess -> refuse(guess, ""));
+		}
 		if (draft.isOffline() || draft.isBuild()) {
 			// No cluster shows whether the guess is right.
 			guesses.stream().filter(ImportGuess.OF_STARTS::contains).forEach(guess -> refuse(guess, ""));
@@ -30,7 +41,6 @@ record GuessCheck(Draft draft) {
 		}
 		for (ImportGuess guess : guesses) {
 			Function<CibElement, Map<String, String>> facts = switch (guess) {
-				case SET_ORDER -> GuessCheck::orders;
 				case GROUP_MEMBERS -> cib -> ofPrimitives(cib, "the parent of ", one -> one.parent().id());
 				case PROVIDERS -> cib -> ofPrimitives(cib, "the provider of ", one -> one.get("provider"));
 				default -> _ -> Map.of();
@@ -41,6 +51,9 @@ record GuessCheck(Draft draft) {
 					refuse(guess, " In the cluster, " + what + " is " + (found.isEmpty() ? "none" : found) + ".");
 				}
 			});
+		}
+		if (guesses.contains(ImportGuess.SET_ORDER)) {
+			checkOrders(sets(before), sets(after));
 		}
 		if (guesses.contains(ImportGuess.META_ATTRIBUTES)) {
 			lost(before, after, GuessCheck::metaAttributes).limit(1).forEach(what -> refuse(
@@ -93,15 +106,21 @@ record GuessCheck(Draft draft) {
 				.map(Map.Entry::getKey);
 	}
 
-	private static Map<String, String> orders(CibElement cib) {
-		Map<String, String> orders = new TreeMap<>();
-		cib.configuration().all("resource_set").filter(set -> !set.get("sequential").equals("false")).forEach(set -> {
-			List<String> ids = set.children("resource_ref").map(CibElement::id).toList();
-			orders.merge("the order of " + ids.stream().sorted().collect(Collectors.joining(", ")) + " in its "
-					+ set.parent().tag().replace("rsc_", ""), String.join(", ", ids),
-					(one, other) -> one + "; " + other);
-		});
-		return orders;
+	/** A set may gain or lose members, so the order of those that stay is compared. */
+	private void checkOrders(List<OrderedSet> live, List<OrderedSet> designed) {
+		for (OrderedSet set : live) {
+			if (!designed.contains(set) && designed.stream().anyMatch(other -> other.kind().equals(set.kind())
+					&& !set.sharedWith(other).equals(other.sharedWith(set)))) {
+				refuse(ImportGuess.SET_ORDER, " In the cluster, the set of that " + set.kind() + " is "
+						+ String.join(", ", set.members()) + ".");
+			}
+		}
+	}
+
+	private static List<OrderedSet> sets(CibElement cib) {
+		return cib.configuration().all("resource_set").filter(set -> !set.get("sequential").equals("false"))
+				.map(set -> new OrderedSet(set.parent().tag().replace("rsc_", ""),
+						set.children("resource_ref").map(CibElement::id).toList())).toList();
 	}
 
 	private static Map<String, String> ofPrimitives(CibElement cib, String what, Function<CibElement, String> value) {
@@ -146,8 +165,14 @@ record GuessCheck(Draft draft) {
 		for (CibElement constraint : cib.configuration().section("constraints").children()) {
 			List<String> ids = Stream.concat(Stream.of("first", "then", "rsc", "with-rsc").map(constraint::get),
 					constraint.all("resource_ref").map(CibElement::id)).filter(id -> !id.isEmpty()).toList();
-			facts.put("the " + constraint.tag().replace("rsc_", "") + " of " + String.join(" and ", ids), ids);
+			String where = Stream.concat(Stream.of(constraint.get("node")), constraint.all("expression")
+					.map(expression -> expression.get("attribute"))).filter(word -> !word.isEmpty()).distinct()
+					.map(word -> " for " + word).collect(Collectors.joining());
+			facts.put("the " + constraint.tag().replace("rsc_", "") + " of " + String.join(" and ", ids) + where, ids);
 		}
+		cib.configuration().all("fencing-level").forEach(level -> facts.put("the fencing level " + level.get("index")
+				+ " of " + level.get("target") + level.get("target-pattern") + level.get("target-attribute"),
+				List.of(level.get("devices").split(","))));
 		return facts;
 	}
 }

@@ -25,6 +25,8 @@ final class HereDocuments {
 	private static final Pattern TARGET = Pattern
 			.compile("(?:(>>?+)|\\btee(\\h++-a)?\\h)\\h*+['\"]?+(?!/dev/null|&)([^\\s'\"<>|;&]++)");
 	private static final Pattern OF_CLUSTER = Pattern.compile(".*(?:corosync|drbd|\\.res$|cib|/sbd$|cluster\\.conf).*");
+	private static final Pattern BESIDE = Pattern.compile("(?<![\\w./-])(?:pcs|crm)\\h");
+	private static final Pattern TOOL = Pattern.compile("\\b(?:pcs|crm|cibadmin|stonith_admin)");
 	/** The variables before each document are read anew, so their number bounds the time. */
 	private static final int MOST = 200;
 
@@ -33,7 +35,8 @@ final class HereDocuments {
 	private final List<FoundFile> files = new ArrayList<>();
 	private final List<ImportNote> notes = new ArrayList<>();
 	private final Set<Unimported> unread = EnumSet.noneOf(Unimported.class);
-	private int count;
+	private int openings;
+	private boolean wereFound;
 
 	/** Empties the lines of each document, with the command that opens it. */
 	HereDocuments(FoundFile script, List<String> lines) {
@@ -56,6 +59,10 @@ final class HereDocuments {
 
 	/** Returns the document's last line. */
 	private int take(int first, Matcher opening) {
+		if (++openings > MOST) {
+			throw new ImportRefused(script.name() + " has more than " + MOST + " here-documents; import the files "
+					+ "themselves");
+		}
 		int end = first + 1;
 		while (end < lines.size() && !lines.get(end).strip().replaceFirst("^> ", "").equals(opening.group(3))) {
 			end++;
@@ -64,19 +71,22 @@ final class HereDocuments {
 		String command = lines.get(first);
 		String text = body(lines.subList(first + 1, end), isWhole && lines.get(end).strip().startsWith("> "),
 				!opening.group(1).isEmpty());
-		// Commands stay where they are, since their order counts.
-		if (CibText.typicalLines(text, false) > 0 || command.matches(".*\\|\\h*+(?:sudo )?crm\\b.*")
-				|| !isWhole && command.strip().startsWith("#")) {
-			return isWhole ? end : first;
-		}
-		if (++count > MOST) {
-			throw new ImportRefused(script.name() + " has more than " + MOST + " here-documents; import the files "
-					+ "themselves");
-		}
-		Optional<String> content = opening.group(2).isEmpty() ? expanded(first, text) : Optional.of(text);
 		Matcher target = TARGET.matcher(command.replace(opening.group(), " "));
 		String path = target.find() ? expanded(first, target.group(3)).orElse(target.group(3)) : "";
 		boolean appends = !path.isEmpty() && (">>".equals(target.group(1)) || target.group(2) != null);
+		// Commands stay where they are, since their order counts.
+		if (CibText.typicalLines(text, false) > 0 || command.matches(".*\\|\\h*+(?:sudo )?crm\\b.*")
+				|| !isWhole && command.strip().startsWith("#")) {
+			if (isWhole && !path.isEmpty() && !isUsedAfter(end, target.group(3))) {
+				miss(first, true, "whether the commands that go to this file have run; they count as if they had");
+			}
+			return isWhole ? end : first;
+		}
+		wereFound = true;
+		if (BESIDE.matcher(command).find()) {
+			miss(first, true, "the command beside this here-document; give it a line of its own");
+		}
+		Optional<String> content = opening.group(2).isEmpty() ? expanded(first, text) : Optional.of(text);
 		Collections.fill(lines.subList(first, Math.min(end + 1, lines.size())), "");
 		if (!isWhole) {
 			miss(first, true, "the text ends inside this here-document; copy all of it");
@@ -85,8 +95,16 @@ final class HereDocuments {
 					"the text does not give the value of a variable in this here-document, or a loop repeats it");
 		} else if (!path.isEmpty() || command.contains("cibadmin")) {
 			add(first, file(first, path, content.get()), appends, command);
+		} else if (command.contains("|")) {
+			miss(first, TOOL.matcher(text).find(), "this here-document goes to another program");
 		}
 		return end;
+	}
+
+	private boolean isUsedAfter(int end, String path) {
+		String name = path.replaceFirst(".*/", "");
+		return lines.subList(end, lines.size()).stream().anyMatch(line -> line.contains(name)
+				&& !line.strip().matches("(?:sudo )?(?:chmod|chown|rm) .*"));
 	}
 
 	/** A terminal prints "> " before each line. */
@@ -146,7 +164,7 @@ final class HereDocuments {
 
 	/** Whether the text had any, so that the rest of it is a script. */
 	boolean wereFound() {
-		return count > 0;
+		return wereFound;
 	}
 
 	/** They have the line numbers of the script. */

@@ -36,9 +36,10 @@ final class UncertainFindings {
 	/** Errors that the real corosync.conf may not have, and that never stopped the import of a text. */
 	private static final Set<Code> OF_COROSYNC_CONF = Set.of(Code.COROSYNC_REFUSES, Code.QDEVICE_HOST,
 			Code.SBD_TIMEOUT);
-	/** Dangers of the firewall and of the user's files. No line of pcs or crm could have cured them. */
+	/** Dangers of the firewall, the user's files and the design's own words. No unread command could cure them. */
 	private static final Set<Code> BESIDE_THE_CIB = Set.of(Code.SECRET_READABLE, Code.SECRET_UNREADABLE,
-			Code.CLIENTS_MISSING, Code.CLIENTS_NOT_LIMITED, Code.SSH_CLOSED);
+			Code.CLIENTS_MISSING, Code.CLIENTS_NOT_LIMITED, Code.SSH_CLOSED, Code.OVERRIDE_CONTRADICTS,
+			Code.FENCE_LEVEL_IGNORED);
 
 	private final Set<ImportGuess> guesses;
 	private final EffectiveCluster cluster;

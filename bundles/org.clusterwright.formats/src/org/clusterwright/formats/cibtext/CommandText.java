@@ -61,6 +61,7 @@ final class CommandText {
 	private boolean afterOtherProgram;
 	private boolean indented;
 	private boolean isConditional;
+	private final List<String> setConditionally = new ArrayList<>();
 	/** The offset of the first line that is not blank. */
 	private int start;
 	private Optional<ShellLexer.HereDocument> here = Optional.empty();
@@ -360,6 +361,9 @@ final class CommandText {
 			if (lexer.unknown().isEmpty()) {
 				variables.put(pair.name(), pair.value());
 			}
+			if (isConditional) {
+				setConditionally.add(pair.name());
+			}
 		} else if (words.take("for")) {
 			loop(words);
 		} else if (words.take("done")) {
@@ -368,6 +372,9 @@ final class CommandText {
 			return;
 		} else if (words.at("fi", "esac", "}")) {
 			isConditional = false;
+			// The text does not tell which branch was taken.
+			setConditionally.forEach(variables::remove);
+			setConditionally.clear();
 		} else if (!HARMLESS.contains(words.peek())) {
 			throw new NotUnderstood(NO_COMMAND + (words.atPair() || words.at("op", "meta")
 					|| words.peek().startsWith("--") ? NO_BACKSLASH : ""));

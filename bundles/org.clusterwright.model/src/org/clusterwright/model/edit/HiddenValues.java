@@ -2,8 +2,10 @@ package org.clusterwright.model.edit;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.clusterwright.model.design.ConfigEntry;
 import org.clusterwright.model.design.Option;
@@ -12,15 +14,14 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.HiddenValue;
+import org.clusterwright.model.effective.Origin;
 import org.eclipse.emf.ecore.EObject;
 import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Makes an edit of a value reach the generated files, although an override has hidden it. */
 public final class HiddenValues {
-	private record Key(Statement override, String subject) {
-	}
-
-	private final Map<Key, String> before = new HashMap<>();
+	/** The values that each override has hidden already. */
+	private final Map<Statement, Set<String>> before = new HashMap<>();
 	/** Copies of all that may be an override, to tell what the edit has written itself. */
 	private final Map<EObject, EObject> written = new HashMap<>();
 
@@ -32,7 +33,8 @@ public final class HiddenValues {
 			}
 		});
 		if (!written.isEmpty()) {
-			in(cluster).forEach(one -> before.put(new Key(one.override(), one.subject()), one.hidden().value()));
+			in(cluster).forEach(one -> before.computeIfAbsent(one.override(), _ -> new HashSet<>())
+					.add(one.hidden().value()));
 		}
 	}
 
@@ -57,8 +59,14 @@ public final class HiddenValues {
 			return;
 		}
 		in(now).stream().filter(one -> one.isContradiction() && written.containsKey(one.override())
-				&& EcoreUtil.equals(one.override(), written.get(one.override()))
-				&& !one.hidden().value().equals(before.get(new Key(one.override(), one.subject()))))
+				&& EcoreUtil.equals(one.override(), written.get(one.override())) && isEdited(one))
 				.toList().forEach(one -> one.giveWay().run());
+	}
+
+	/** Where the two differed before, only an edit of that very value says which is right. A rename does not. */
+	private boolean isEdited(HiddenValue value) {
+		Set<String> earlier = before.get(value.override());
+		return earlier == null || !earlier.contains(value.hidden().value())
+				&& value.hidden().origin() instanceof Origin.Set set && !set.feature().getName().equals("name");
 	}
 }

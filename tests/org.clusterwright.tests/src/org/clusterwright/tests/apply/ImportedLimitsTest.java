@@ -32,6 +32,8 @@ class ImportedLimitsTest {
 			primitive z ocf:pacemaker:Dummy { op monitor interval=9s }
 			order set (z x y)
 			colocation x with z
+			location x prefers a
+			location x avoids b
 			""");
 
 	@TempDir
@@ -44,11 +46,13 @@ class ImportedLimitsTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			guessed set-order            | (z x y)              | (x y z)           | is z, x, y
+			guessed set-order            | (z x y)              | (x z)             | is z, x, y
 			guessed providers            | z ocf:pacemaker      | z ocf:heartbeat   | the provider of z is pacemaker
 			guessed meta-attributes      | meta priority=5      | ''                | priority of y
 			not-imported node-attributes | utilization cpu=2    | ''                | remove cpu of y
 			not-imported operations      | op start timeout=33s | ''                | the operation start of x
 			not-imported lines           | colocation x with z  | ''                | the colocation of x and z
+			not-imported lines           | location x avoids b  | ''                | the location of x for b
 			""")
 	void whatWasNotReadChangesNoCluster(String mark, String real, String imported, String words) throws IOException {
 		Answers cluster = Answers.of(CLUSTER, directory);
@@ -56,6 +60,23 @@ class ImportedLimitsTest {
 		assertRefused(() -> cluster.plan(design(with(differing, mark))), words, mark.split(" ")[1]);
 		assertAccepted(cluster.plan(design(differing)));
 		assertAccepted(cluster.plan(design(with(CLUSTER, mark + "\nproperty cluster-delay=90s"))));
+	}
+
+	@Test
+	void commandsThatMayNeverHaveRunChangeNoCluster() throws IOException {
+		Answers cluster = Answers.of(CLUSTER, directory);
+		String guessed = with(CLUSTER, "guessed conditions");
+		assertAccepted(cluster.plan(design(guessed)));
+		assertRefused(() -> cluster.plan(design(with(guessed, "property cluster-delay=90s"))), "'conditions'");
+	}
+
+	@Test
+	void anAddressThatWouldFailBackKeepsItsFailures() {
+		String text = edited(ResultCase.with("failover-domain d { member a }\n"
+				+ "service web in d { start ip 10.0.0.50/24 }\n"), "debian12", "el9");
+		assertFalse(design(text).text("a", SimulatedCluster.CIB).contains("failure-timeout"));
+		assertHas(design(edited(text, "domain d", "domain d no-failback")).text("a", SimulatedCluster.CIB),
+				"failure-timeout");
 	}
 
 	@Test
@@ -77,7 +98,8 @@ class ImportedLimitsTest {
 
 	@Test
 	void turningOffTheLinkCheckOfAnAddressRestartsNothing() throws IOException {
-		String text = edited(with(CLUSTER, "service web { start ip 10.0.0.50/24 }"), "debian12", "el9");
+		String text = edited(ResultCase.with("service web { start ip 10.0.0.50/24 }\n"), "debian12", "el9")
+				.replace("eth0", "eno1");
 		String cib = design(text).text("a", SimulatedCluster.CIB);
 		assertHas(cib, "check_link_status", "failure-timeout");
 		String released = cib.replaceAll("<instance_attributes [^>]*>\\s*<nvpair [^>]*check_link_status[^>]*>\\s*"

@@ -127,6 +127,10 @@ class SameCommandsLawTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			apt-get install -y nginx                                   | other-commands
 			cat > /etc/motd <<EOF~Welcome~EOF                          | other-commands
+			pcs constraint location web avoids a; cat <<EOF~Done~EOF   | lines
+			'cat <<EOF | ssh a sh~crm_attribute -n a -v b~EOF'         | lines
+			cat > /root/later.sh <<EOF~pcs property set a=b~EOF        | lines
+			if true; then~A=a~else~A=b~fi~pcs property set x=$A        | lines
 			pcs resource frobnicate web                                | lines
 			cat > /etc/drbd.d/r1.res <<EOF~resource $UNKNOWN { }~EOF   | lines
 			cat >> /etc/drbd.d/r1.res <<EOF~resource r1 {              | lines

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.clusterwright.core.editing.edits.Renames;
 import org.clusterwright.core.editing.nativeedit.EditableDesign;
 import org.clusterwright.core.editing.nativeedit.NativeEdit;
 import org.clusterwright.dsl.ide.ClusterEditor;
@@ -23,12 +24,14 @@ import org.clusterwright.dsl.ide.EditResult;
 import org.clusterwright.dsl.ide.Replacement;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.model.design.ConfigEntry;
+import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.edit.HiddenValues;
 import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.Sweep;
@@ -107,6 +110,29 @@ class OneTruthLawTest {
 				root -> EcoreUtil2.getAllContentsOfType(root, Psu.class).getFirst().setOutlet(7L));
 		assertTrue(new TypedDesign(Replacement.apply(edited.text, ((EditResult.Edited) later).replacements()))
 				.file("/cib.xml").content().text().contains("node1.example.com:7;node2.example.com:6"));
+	}
+
+	@Test
+	void onlyAnEditOfTheValueSettlesAnOldContradiction() {
+		String map = "option pcmk_host_map \"node1.example.com:5;node2.example.com:6\" ";
+		String text = TypedDesign.example("nfs").text.replace("at pdu1 { ", "at pdu1 { " + map)
+				.replace("    pdu pdu1", "    not-imported lines\n    pdu pdu1");
+		ClusterEditor editor = new ClusterEditor(Designs.LANGUAGE);
+		EditResult renamed = editor.edit(text, root -> Renames.rename(EcoreUtil2.getAllContentsOfType(root,
+				FenceDevice.class).stream().filter(one -> one.getName().equals("pdu1")).findFirst().orElseThrow(),
+				"other"));
+		String after = Replacement.apply(text, ((EditResult.Edited) renamed).replacements());
+		assertTrue(after.contains(map), after);
+		assertTrue(Designs.LANGUAGE.validate(after).findings().stream()
+				.anyMatch(finding -> finding.code() == Code.OVERRIDE_CONTRADICTS && finding.isError()));
+	}
+
+	@Test
+	void anotherNameOfADeviceIsNoContradiction() {
+		String text = TypedDesign.example("nfs").text.replace("    pdu pdu1", "    configure cib { group files {"
+				+ " primitive files_fs { params { device \"/dev/disk/by-label/files\" } } } }\n    pdu pdu1");
+		assertFalse(Designs.codes(text).contains("override-contradicts"));
+		assertTrue(Designs.codes(text.replace("disk/by-label/files", "sdz1")).contains("override-contradicts"));
 	}
 
 	private static List<Psu> supplies(TypedDesign design) {

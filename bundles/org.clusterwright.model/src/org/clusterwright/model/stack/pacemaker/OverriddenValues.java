@@ -3,6 +3,7 @@ package org.clusterwright.model.stack.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.config.ConfigFile;
@@ -27,6 +28,10 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Compares each override in the CIB and corosync.conf with the value that it hides. */
 final class OverriddenValues {
+	/** Only a node can tell which device has such a name. */
+	private static final Pattern DEVICE_ALIAS = Pattern
+			.compile("(?:/dev/(?:disk|drbd)/by-|(?:PART)?(?:UUID|LABEL)=|-[UL]|--(?:uuid|label)).+");
+
 	private OverriddenValues() {
 	}
 
@@ -110,6 +115,8 @@ final class OverriddenValues {
 			Optional<Address> designed = AddressOwners.address(old);
 			return designed.isEmpty() || AddressOwners.address(value).filter(address -> !address.equals(designed.get())
 					&& address.version() == designed.get().version()).isEmpty();
+		} else if (DEVICE_ALIAS.matcher(old).matches() || DEVICE_ALIAS.matcher(value).matches()) {
+			return true;
 		} else if (name.equals("pcmk_host_map")) {
 			return HostLists.plugs(value).entrySet().containsAll(HostLists.plugs(old).entrySet());
 		} else if (name.equals("pcmk_host_list")) {

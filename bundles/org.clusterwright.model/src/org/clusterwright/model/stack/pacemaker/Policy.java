@@ -8,7 +8,11 @@ import java.util.function.Function;
 
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.RetiredWords;
+import org.clusterwright.model.config.ConfigFile;
+import org.clusterwright.model.constraints.Scores;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.ConstraintStatement;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveDomain;
@@ -18,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Settings;
+import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.values.Counts;
 
@@ -72,11 +77,22 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 	 * interrupted each time to try a node on which it cannot start, and one that is to stay down would start again.
 	 */
 	boolean mayForgetFailures() {
-		return domain().filter(d -> d.ordered().value() && !d.noFailback().value()).isEmpty() && onFailure().isEmpty()
+		return staysWhereItIs() && onFailure().isEmpty()
 				&& service.parameter("restart-expire-time").isEmpty()
 				&& Parameter.options(service.design()).stream().noneMatch(o -> o.key().equals("failure-timeout"))
 				&& cib.cluster.daemons().written("resource-defaults").stream()
 						.noneMatch(p -> p.key().equals("failure-timeout"));
+	}
+
+	private boolean staysWhereItIs() {
+		Cluster design = cib.cluster.design();
+		int stickiness = stickiness().or(() -> cib.cluster.daemons().value("resource-defaults", "resource-stickiness"))
+				.map(score -> Scores.parse(score.value())).orElse(0);
+		// The user's own constraints may give a node any score.
+		boolean hasOwnScores = ConfigFile.CIB.block(design).isPresent()
+				|| !Statements.all(design, ConstraintStatement.class).isEmpty();
+		return service.nodes().size() < 2 || !hasOwnScores && stickiness > (domain().isPresent()
+				|| Settings.find(service.design(), "avoid").isPresent() ? BEST : 0);
 	}
 
 	Map<String, String> onFailure() {
