@@ -373,8 +373,11 @@ admin_epoch=$(version admin_epoch)
 epoch=$(version epoch)
 if [ -n "$raises" ]; then
 	require_unchanged
+	configured=$(say "$live" | sed -n '/<configuration/,/<\/configuration>/p')
 	raise_schema "$schema" || refuse "Pacemaker refused the schema $schema. $outcome"
-	epoch=$((epoch + 1))
+	# Whether that counts as a new epoch is up to Pacemaker, so the configuration itself is compared.
+	read_cluster
+	[ "$(say "$live" | sed -n '/<configuration/,/<\/configuration>/p')" != "$configured" ] || epoch=$(version epoch)
 fi
 if [ -s "$work/stopping.actions" ]; then
 	push stopping

@@ -9,28 +9,23 @@ import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.values.Spelling;
 
 /** The names that libosinfo has for operating systems, from which virt-install takes a guest's. */
-public final class GuestSystems {
+public record GuestSystems(List<String> names) {
 	private static final String NEW = " new";
-	private static final List<String> LINES = DataLines.of(GuestSystems.class, "guest-systems.txt");
-	private static final List<String> ALL = LINES.stream().map(line -> line.replace(NEW, "")).toList();
-	private static final List<String> OLD = LINES.stream().filter(line -> !line.endsWith(NEW)).toList();
 	private static final int LONGEST = 64;
 
-	private GuestSystems() {
-	}
-
-	/** Those that the nodes of a stack have. */
-	public static List<String> on(StackName stack) {
-		return stack == StackName.DEBIAN12 ? OLD : ALL;
+	/** @param isOld whether the nodes have the database of Debian 12 */
+	public static GuestSystems read(boolean isOld) {
+		return new GuestSystems(DataLines.of(GuestSystems.class, "guest-systems.txt").stream()
+				.filter(line -> !isOld || !line.endsWith(NEW)).map(line -> line.replace(NEW, "")).toList());
 	}
 
 	/** Whether virt-install would refuse it. It also takes a system's URL, and options such as {@code detect=on}. */
-	public static boolean isUnknownOn(StackName stack, String name) {
-		return !on(stack).contains(name) && !name.matches("auto|none|.*(=|://).*");
+	public boolean lacks(String name) {
+		return !names.contains(name) && !name.matches("auto|none|.*(=|://).*");
 	}
 
 	/** What a name may stand for: the same in libosinfo's spelling, or else the newest systems of its family. */
-	public static List<String> nearest(StackName stack, String text, int most) {
+	public List<String> nearest(String text, int most) {
 		if (text.length() > LONGEST) {
 			return List.of();
 		}
@@ -39,11 +34,11 @@ public final class GuestSystems {
 		String family = name.replaceFirst("[-0-9].*", "");
 		// By their numbers, Windows 98 would be the newest.
 		String versions = family.equals("win") ? "2k[0-9]{2}|1[01]" : "[0-9.]+";
-		Stream<String> related = on(stack).stream()
+		Stream<String> related = names.stream()
 				.filter(one -> one.startsWith(family) && one.substring(family.length()).matches(versions))
 				.sorted(Comparator.comparing(GuestSystems::version).reversed());
-		return Stream.of(on(stack).stream().filter(name::equals), related,
-				Spelling.nearest(name, on(stack), most).stream()).flatMap(names -> names).distinct().limit(most)
+		return Stream.of(names.stream().filter(name::equals), related,
+				Spelling.nearest(name, names, most).stream()).flatMap(some -> some).distinct().limit(most)
 				.toList();
 	}
 

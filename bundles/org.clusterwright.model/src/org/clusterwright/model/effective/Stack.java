@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.GuestSystems;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.values.Address;
 import org.eclipse.emf.ecore.EObject;
@@ -126,6 +127,11 @@ public interface Stack {
 
 	/** How SBD runs; absent if the design does not use it. */
 	default Optional<SbdSetup> sbd(EffectiveCluster cluster) {
+		return Optional.empty();
+	}
+
+	/** The systems that a guest may have; empty where the catalog has a fixed list. */
+	default Optional<GuestSystems> guestSystems() {
 		return Optional.empty();
 	}
 

@@ -33,7 +33,7 @@ public enum ImportGuess {
 	PUSHED("pushed", "import guessed that the changes to a file of pcs were pushed to the cluster"),
 	CONDITIONS("conditions", "import guessed that the commands in conditions and functions have run once"),
 	ADDRESSES("addresses", "import guessed a node's address or the prefix of a network"),
-	DISKS("disks", "import guessed where partitions start, or that all nodes have the same ones"),
+	DISKS("disk-layout", "import guessed where partitions start, or that all nodes have the same ones"),
 	VOLUME_LIST("volume-list", "import guessed that all nodes have the same volume_list");
 
 	/** Those that put something into the CIB that may start services in another way than the cluster does. */

@@ -357,7 +357,7 @@ class DriftTest {
 		Adoption adoption = adopt(text, ids(drift(text).items()).toArray(String[]::new));
 		assertChangesNothing(adoption);
 		for (String line : List.of("primitive hot ocf:pacemaker:Dummy", "colocation near: hot with web score=5",
-				"op stop timeout=77s", "meta migration-threshold=3", " batch-limit=7")) {
+				"op stop timeout=77s", " migration-threshold=3", " batch-limit=7")) {
 			assertTrue(adoption.text().contains(line) && !adoption.text().contains("configure"), adoption.text());
 		}
 	}

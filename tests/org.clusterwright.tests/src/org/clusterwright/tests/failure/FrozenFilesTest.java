@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A design generates the CIB, corosync.conf, DRBD files and firewall of 1.6.0, byte for byte, also if it gets an error
- * today. The one correction is that a port between the nodes admits their addresses instead of their subnet;
- * {@link ReleasedClustersTest} shows that no node or listed client loses a port by it.
+ * today. One correction is that a port between the nodes admits their addresses instead of their subnet;
+ * {@link ReleasedClustersTest} shows that no node or listed client loses a port by it. The other is that an address on
+ * EL comes back with its link; {@code ImportedLimitsTest} shows that this restarts nothing.
  */
 class FrozenFilesTest {
 	private static final Path RECORDING = Designs.root().resolve("testdata/released/8c23595f/frozen.txt");
@@ -71,7 +72,7 @@ class FrozenFilesTest {
 
 	private static String checksums(long seed, Path folder) throws IOException {
 		return seed + " design=" + checksum(design(seed))
-				+ " cib=" + checksum(texts(folder, "pacemaker/cib.xml"))
+				+ " cib=" + checksum(withLinkCheck(texts(folder, "pacemaker/cib.xml")))
 				+ " corosync=" + checksum(texts(folder, "corosync/corosync.conf"))
 				+ " drbd=" + checksum(texts(folder, "drbd.*"))
 				+ " firewall=" + checksum(texts(folder, "nftables.conf|firewalld/.*"));
@@ -90,6 +91,14 @@ class FrozenFilesTest {
 			}
 		}
 		return texts.toString();
+	}
+
+	/** Takes from each address what turns its link check off, and what makes it try again. */
+	private static String withLinkCheck(String cib) {
+		return cib.replaceAll(">\\s*<instance_attributes [^>]*>\\s*<nvpair [^>]*\"check_link_status\"[^>]*>"
+				+ "\\s*</instance_attributes>\\s*</op>", "/>")
+				.replaceAll("(type=\"IPaddr2\"(?:(?!</primitive>)(?s:.))*?)\\s*<meta_attributes [^>]*>"
+						+ "\\s*<nvpair [^>]*\"failure-timeout\" value=\"60s\"/>\\s*</meta_attributes>", "$1");
 	}
 
 	/** Puts one rule for their subnet in the place of those for the nodes' own and floating addresses. */

@@ -8,6 +8,7 @@ import java.util.List;
 
 import org.clusterwright.model.catalog.GuestSystems;
 import org.clusterwright.model.catalog.StackName;
+import org.clusterwright.model.stack.Stacks;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,14 +18,15 @@ class GuestSystemsTest {
 	@CsvSource({ "DEBIAN13, Windows 11, win11", "DEBIAN13, Windows, win2k25", "DEBIAN12, Windows Server 2019, win2k19",
 			"DEBIAN12, debian12, debian11", "EL9, Ubuntu 22.04, ubuntu22.04", "EL9, rhle9.0, rhel9.0" })
 	void anUnknownNameLeadsToAKnownOne(StackName stack, String name, String meant) {
-		assertTrue(GuestSystems.isUnknownOn(stack, name));
-		assertEquals(List.of(meant), GuestSystems.nearest(stack, name, 1));
+		GuestSystems systems = Stacks.named(stack).guestSystems().orElseThrow();
+		assertTrue(systems.lacks(name));
+		assertEquals(List.of(meant), systems.nearest(name, 1));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "linux2022", "generic", "debian13", "detect=on,require=off",
 			"http://debian.org/debian/12" })
 	void virtInstallTakesThese(String name) {
-		assertFalse(GuestSystems.isUnknownOn(StackName.DEBIAN13, name));
+		assertFalse(GuestSystems.read(false).lacks(name));
 	}
 }

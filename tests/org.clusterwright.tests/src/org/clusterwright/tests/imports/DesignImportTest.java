@@ -117,6 +117,7 @@ class DesignImportTest {
 		List<String> example = Designs.tutorial().lines().map(String::strip).toList();
 		List<String> other = new java.util.ArrayList<>(design.text().lines().map(String::strip).filter(l -> !l.isEmpty() && !example.contains(l)).toList());
 		assertTrue(other.remove("not-imported nics"), "the tutorial has the network files of one node");
+		assertTrue(other.remove("guessed disk-layout"), "and the partition table of one node");
 		assertTrue(other.remove("manages resources") && other.removeIf(l -> l.startsWith("// The rest is only described")));
 		assertTrue(other.size() <= 20, String.join("\n", other));
 		assertTrue(design.text().contains("nic eth3 mac 00:1B:21:9D:59:FC in bond0 link 2 { leave-out HWADDR }"), design.text());

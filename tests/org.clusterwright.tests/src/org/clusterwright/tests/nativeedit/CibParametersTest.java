@@ -132,7 +132,9 @@ class CibParametersTest {
 		String design = DESIGN.formatted("configure cib { group web { primitive site-apache { op stop { timeout 70 } } "
 				+ "} }");
 		assertEquals(List.of(), problems(design));
+		String stated = design.replace("apache site", "apache site { stop-timeout 90s }");
+		assertTrue(Designs.codes(stated).contains("override-contradicts"));
 		assertEquals(List.of("'stop-timeout' has no effect, because the configure block changes or removes it in "
-				+ "site-apache"), problems(design.replace("apache site", "apache site { stop-timeout 90s }")));
+				+ "site-apache"), problems(stated.replace("timeout 70", "without timeout")));
 	}
 }

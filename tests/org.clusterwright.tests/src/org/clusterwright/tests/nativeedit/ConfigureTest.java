@@ -107,8 +107,14 @@ class ConfigureTest {
 	}
 
 	@Test
-	void swappedOutletsAndBrokenTextAreRefused() {
-		assertTrue(assertInstanceOf(NativeEdit.Refused.class, edit(DESIGN, Cib.PATH, ":1;(.*):2", ":2;$1:1")).reason().contains("an-node02"));
+	void swappedOutletsSwapTheCords() {
+		String swapped = assertInstanceOf(NativeEdit.Proposal.class, edit(DESIGN, Cib.PATH, ":1;(.*):2", ":2;$1:1")).design();
+		assertTrue(swapped.indexOf("on pdu2 outlet 2") < swapped.indexOf("on pdu2 outlet 1"), swapped);
+		assertTrue(swapped.indexOf("call pdu2 port 2") < swapped.indexOf("call pdu2 port 1") && swapped.contains("call pdu2 port 2"), swapped);
+	}
+
+	@Test
+	void brokenTextIsRefused() {
 		assertTrue(assertInstanceOf(NativeEdit.Refused.class, edit(DESIGN, CorosyncConf.PATH, "}\n", "")).reason().contains("totem is not closed"));
 	}
 }

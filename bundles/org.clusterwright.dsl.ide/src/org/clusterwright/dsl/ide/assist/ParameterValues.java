@@ -7,8 +7,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.FenceAgent;
-import org.clusterwright.model.catalog.GuestSystems;
-import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DrbdPeer;
@@ -52,14 +50,6 @@ public final class ParameterValues {
 		return "Takes " + parameter.type().describe() + ".\n" + parameter.defaultText().map(d -> "Default: " + d + "\n").orElse("") + "Source: " + agent.name() + " -o metadata";
 	}
 
-	/** EL6 has a fixed list of its own. */
-	private static void systems(Cluster cluster, List<Suggestion> found) {
-		StackName stack = Stacks.effective(cluster).stack().name();
-		if (stack != StackName.RHCS3) {
-			GuestSystems.on(stack).forEach(name -> found.add(Suggestion.of(name, "")));
-		}
-	}
-
 	public static List<Suggestion> of(Cluster cluster, EObject owner, String key) {
 		List<Suggestion> found = new ArrayList<>();
 		switch (owner) {
@@ -71,7 +61,8 @@ public final class ParameterValues {
 			case Network network when key.equals("gateway") -> Stream.of(network.getSubnet(), network.getSecondSubnet())
 					.filter(s -> s != null && s.prefix() < s.version().width() - 1)
 					.forEach(s -> found.add(Suggestion.of(s.usualGateway(), (s.network().isIpv6() ? "first" : "last") + " address of the subnet")));
-			case Guest guest when key.equals("os-variant") -> systems(cluster, found);
+			case Guest guest when key.equals("os-variant") -> Stacks.effective(cluster).stack().guestSystems()
+					.ifPresent(systems -> systems.names().forEach(name -> found.add(Suggestion.of(name, ""))));
 			case Service s when key.matches("depend|avoid") -> dependencies(cluster, found);
 			case VmService s when key.matches("depend|avoid") -> dependencies(cluster, found);
 			case null, default -> {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.catalog.Catalog;
-import org.clusterwright.model.catalog.GuestSystems;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
@@ -68,8 +67,8 @@ final class ParameterFixes {
 	}
 
 	private static Stream<Cure> system(Problem problem) {
-		return problem.at(TextValue.class).stream().flatMap(name -> repaired(problem, name,
-				GuestSystems.nearest(Stacks.effective(problem.cluster()).stack().name(), name.getText(), MOST)));
+		return Stacks.effective(problem.cluster()).stack().guestSystems().stream().flatMap(systems -> problem
+				.at(TextValue.class).stream().flatMap(name -> repaired(problem, name, systems.nearest(name.getText(), MOST))));
 	}
 
 	static Stream<Cure> repaired(Problem problem, TextValue value, List<String> texts) {

@@ -16,6 +16,7 @@ public enum Distribution {
 	// Stack, vendor, release, Pacemaker, PostgreSQL, default DRBD, traits.
 	EL9(StackName.EL9, Vendor.EL, "9", "2.1.6", 13, DrbdDialect.V9, Trait.ADDRESS_CHECKS_LINK),
 	DEBIAN12(StackName.DEBIAN12, Vendor.DEBIAN, "12", "2.1.5", 15, DrbdDialect.V8_4, Trait.PGSQL_SCORE_BUG,
+			Trait.OLD_OSINFO,
 			Trait.PORTBLOCK_BUG, Trait.EXPORTFS_NEEDS_FSID),
 	DEBIAN13(StackName.DEBIAN13, Vendor.DEBIAN, "13", "3.0.0", 17, DrbdDialect.V8_4, Trait.OLD_FENCE_PEER_HANDLER,
 			Trait.IGNORES_SYSCTL_CONF, Trait.RECOMMENDS_ALL_FENCE_AGENTS, Trait.APT_USES_SQV),

@@ -28,6 +28,8 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Compares each override in the CIB and corosync.conf with the value that it hides. */
 final class OverriddenValues {
+	/** Pacemaker reads any text that begins with digits as a time, even an address. */
+	private static final Pattern TIME = Pattern.compile("[0-9]{1,9} ?(?:m?s(?:ec)?|m(?:in)?|hr?)?|PT?[0-9DTHMS]+");
 	/** Only a node can tell which device has such a name. */
 	private static final Pattern DEVICE_ALIAS = Pattern
 			.compile("(?:/dev/(?:disk|drbd)/by-|(?:PART)?(?:UUID|LABEL)=|-[UL]|--(?:uuid|label)).+");
@@ -123,8 +125,8 @@ final class OverriddenValues {
 			return HostLists.names(value).containsAll(HostLists.names(old));
 		} else if (CibValues.isFlag(old) && CibValues.isFlag(value)) {
 			return CibValues.isTrue(old) == CibValues.isTrue(value);
-		} else if (CibValues.millis(old).isPresent() && CibValues.millis(old).equals(CibValues.millis(value))) {
-			return true;
+		} else if (TIME.matcher(old).matches() && TIME.matcher(value).matches()) {
+			return CibValues.millis(old).equals(CibValues.millis(value));
 		}
 		return plain(name, old).equalsIgnoreCase(plain(name, value));
 	}

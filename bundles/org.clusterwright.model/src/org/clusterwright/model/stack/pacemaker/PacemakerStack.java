@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.agents.HostedResource;
 import org.clusterwright.model.catalog.Catalog;
+import org.clusterwright.model.catalog.GuestSystems;
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.StatedElements;
@@ -60,6 +61,7 @@ public final class PacemakerStack implements Stack {
 	private static final ClusterFile CONFIGURATION = new ClusterFile("/etc/pacemaker/cib.xml", Pattern.compile(" epoch=\"([0-9]{1,18})\""), Pattern.compile("(?s)<!--.*?-->"));
 
 	private final Distribution distribution;
+	private GuestSystems guestSystems;
 	private final Programs programs;
 	private Catalog catalog;
 
@@ -262,6 +264,14 @@ public final class PacemakerStack implements Stack {
 					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();
 			default -> Optional.empty();
 		};
+	}
+
+	@Override
+	public synchronized Optional<GuestSystems> guestSystems() {
+		if (guestSystems == null) {
+			guestSystems = GuestSystems.read(distribution.has(Trait.OLD_OSINFO));
+		}
+		return Optional.of(guestSystems);
 	}
 
 	@Override

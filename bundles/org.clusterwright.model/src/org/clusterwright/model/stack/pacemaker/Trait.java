@@ -32,5 +32,7 @@ public enum Trait {
 	/** apt checks signatures with sqv, so a minimal system has no gpgv. */
 	APT_USES_SQV,
 	/** Its IPaddr2 may fail without a link, as that of resource-agents 4.17 does. EL9 has that change as a patch. */
-	ADDRESS_CHECKS_LINK
+	ADDRESS_CHECKS_LINK,
+	/** Its osinfo-db is of 2022, and does not even know Debian 12. */
+	OLD_OSINFO
 }
