@@ -35,7 +35,7 @@ public final class SchemaRaise {
 		}
 		if (own.get().canBeRaisedTo(needed)) {
 			step.note("The CIB's schema is raised from " + own.get() + " to " + needed + " first, and stays so. "
-					+ "Every node's Pacemaker must have it.");
+					+ "Every node's Pacemaker must have it.").outlastsRollback("the CIB's schema " + needed);
 			if (!forecast.draft().isOffline()) {
 				step.add(new NodeScript(Risk.NONE, List.of(node), "raising the CIB's schema to " + needed,
 						Cib.RAISE_SCHEMA + "! schema_is_before " + needed + " || raise_schema " + needed + "\n"));

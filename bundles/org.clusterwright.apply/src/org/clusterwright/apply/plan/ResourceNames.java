@@ -72,7 +72,7 @@ final class ResourceNames {
 				.findFirst().ifPresent(_ -> step.promotes(service)));
 	}
 
-	private static boolean isPromotable(CibElement top) {
+	static boolean isPromotable(CibElement top) {
 		return top.tag().equals("master")
 				|| top.pair("meta_attributes", "promotable").filter(p -> CibElement.isTrue(p.get("value"))).isPresent();
 	}

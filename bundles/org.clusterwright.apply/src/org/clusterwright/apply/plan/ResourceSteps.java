@@ -151,6 +151,7 @@ final class ResourceSteps {
 		if (forecast.isPossible()) {
 			judge(step, joined(changes), differences);
 			names.addStarts(step, joined(changes));
+			new FirstPromotions(forecast).addTo(step, known, joined(changes));
 		} else if (!forecast.isStopped()) {
 			estimate(step, before, load.apply(before), designed);
 		}

@@ -29,10 +29,12 @@ import org.clusterwright.model.cib.CibOwnership;
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.cib.PairPlace;
 import org.clusterwright.model.cib.ValueOwner;
+import org.clusterwright.model.config.CibSchema;
 import org.clusterwright.model.config.ConfigElement;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.stack.ManagedService;
 import org.clusterwright.model.stack.pacemaker.CibTree;
+import org.clusterwright.model.stack.pacemaker.StatedVersions;
 import org.clusterwright.model.text.WordList;
 import org.clusterwright.practice.PracticePlan;
 
@@ -220,7 +222,23 @@ public final class LiveCib {
 
 	/** On somebody else's cluster, an edited operation or constraint keeps its ID. */
 	public CibElement withLiveIds(CibElement cib) {
-		return draft.design().managesAll() ? cib : LiveIds.keptIn(cib, live);
+		return withLiveRoles(draft.design().managesAll() ? cib : LiveIds.keptIn(cib, live));
+	}
+
+	/** A design may not know the cluster's schema, as after an import of text. Roles are no reason to raise it. */
+	private CibElement withLiveRoles(CibElement cib) {
+		if (CibSchema.parse(live.get(CibSchema.KEY)).filter(own -> own.isBefore(CibSchema.NEW_ROLES)).isEmpty()) {
+			return cib;
+		}
+		CibElement renamed = cib.copy();
+		for (CibElement element : renamed.all()) {
+			Map.copyOf(element.attributes()).forEach((name, role) -> {
+				if (CibSchema.checksRolesOf(element.tag()) && name.endsWith("role")) {
+					element.set(name, StatedVersions.OLD_ROLES.getOrDefault(role, role));
+				}
+			});
+		}
+		return renamed;
 	}
 
 	/** The live CIB without what an interrupted apply has set in it. */

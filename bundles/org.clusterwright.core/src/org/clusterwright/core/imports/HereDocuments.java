@@ -25,6 +25,7 @@ final class HereDocuments {
 	private static final Pattern TARGET = Pattern
 			.compile("(?:(>>?+)|\\btee(\\h++-a)?\\h)\\h*+['\"]?+(?!/dev/null|&)([^\\s'\"<>|;&]++)");
 	private static final Pattern OF_CLUSTER = Pattern.compile(".*(?:corosync|drbd|\\.res$|cib|/sbd$|cluster\\.conf).*");
+	private static final Pattern BLOCK_COMMENT = Pattern.compile("\\h*+(?::|true)\\h*+<<\\h*+\\S++\\h*+");
 	private static final Pattern BESIDE = Pattern.compile("(?<![\\w./-])(?:pcs|crm)\\h");
 	private static final Pattern TOOL = Pattern.compile("\\b(?:pcs|crm|cibadmin|stonith_admin)");
 	/** The variables before each document are read anew, so their number bounds the time. */
@@ -48,8 +49,22 @@ final class HereDocuments {
 			Matcher opening = OPENING.matcher(lines.get(first).length() > 4096 ? "" : lines.get(first));
 			if (opening.find() && WRITER.matcher(lines.get(first)).find() && !isComment(lines.get(first))) {
 				first = take(first, opening);
+			} else if (BLOCK_COMMENT.matcher(lines.get(first)).matches() && opening.find(0)) {
+				first = skip(first, opening.group(3));
 			}
 		}
+	}
+
+	/** Returns the comment's last line. */
+	private int skip(int first, String terminator) {
+		int last = first;
+		while (last < lines.size() - 1 && !lines.get(last).strip().equals(terminator)) {
+			last++;
+		}
+		boolean isWhole = lines.get(last).strip().equals(terminator);
+		Collections.fill(lines.subList(first, last + 1), "");
+		miss(first, !isWhole, "the shell ignores this here-document");
+		return last;
 	}
 
 	/** In notes, a # may be root's prompt. */
@@ -78,7 +93,9 @@ final class HereDocuments {
 		if (CibText.typicalLines(text, false) > 0 || command.matches(".*\\|\\h*+(?:sudo )?crm\\b.*")
 				|| !isWhole && command.strip().startsWith("#")) {
 			if (isWhole && !path.isEmpty() && !isUsedAfter(end, target.group(3))) {
-				miss(first, true, "whether the commands that go to this file have run; they count as if they had");
+				Collections.fill(lines.subList(first, end + 1), "");
+				wereFound = true;
+				miss(first, true, "commands that only go to a file; if they have run, import that file");
 			}
 			return isWhole ? end : first;
 		}

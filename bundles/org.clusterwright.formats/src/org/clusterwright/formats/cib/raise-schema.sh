@@ -5,4 +5,5 @@ schema_is_before() { # a schema such as pacemaker-3.7
 	own_schema=$(cibadmin --query --xpath /cib --no-children | sed -n 's/.* validate-with="\([^"]*\)".*/\1/p')
 	[ "${own_schema%.*}" = "${1%.*}" ] && [ "${own_schema##*.}" -lt "${1##*.}" ]
 }
-raise_schema() { cibadmin --modify --xml-text "<cib validate-with=\"$1\"/>"; }
+# The element is not spelled out, or import would take a script with this function for a CIB.
+raise_schema() { cibadmin --modify --xml-text "$(printf '<%s validate-with="%s"/>' cib "$1")"; }

@@ -57,6 +57,11 @@ final class UnconnectedReplicas {
 			open.put(connection, line);
 			return;
 		}
+		// DRBD 8.4 may name a resource when it is lost and its minor when it is back, which tells of a single loss.
+		if (peer.isEmpty() && LoggedReplicas.isMinor(connection.resource())
+				&& open.keySet().stream().map(Connection::resource).distinct().count() == 1) {
+			open.keySet().removeIf(other -> other.peer().isEmpty() && !LoggedReplicas.isMinor(other.resource()));
+		}
 		// Either end can tell that it is back. The log of the other one may have ended before.
 		open.keySet().removeIf(other -> other.resource().equals(connection.resource()) && (peer.isEmpty()
 				? other.peer().isEmpty()

@@ -16,11 +16,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the hardened stand-ins for EL9 have answered. */
 @StartsPrograms
 class ElAnswersTest {
+	/** It was built before an address on EL got its link check turned off. */
 	@Test
-	void aBuiltClusterHasAnEmptyPlan(@TempDir Path directory) throws IOException {
+	void aBuiltClusterLacksOnlyThatCorrection(@TempDir Path directory) throws IOException {
 		ChangePlan plan = new RecordedCluster("el9", directory)
 				.plan(SimulatedCluster.design(Designs.read("testdata/machines/el9-nfs.cluster"))).plan();
 		Answers.assertAccepted(plan);
-		assertEquals(List.of(), plan.steps().stream().map(Step::title).toList());
+		assertEquals(List.of("Check that the fence devices answer", "Change the cluster's resources"),
+				plan.steps().stream().map(Step::title).toList());
+		assertEquals(List.of(), plan.services());
+		assertEquals(List.of(), plan.steps().getLast().diff().lines().filter(line -> line.matches("[-+] *<.*")
+				&& !line.matches(".*(check_link_status|failure-timeout|</?op\\b|</?\\w+_attributes).*")).toList());
 	}
 }

@@ -36,6 +36,8 @@ class ImportedLimitsTest {
 			location x avoids b
 			""");
 
+	private static final String CLONE = "promotable c { primitive s ocf:pacemaker:Stateful { op defaults } }\n";
+
 	@TempDir
 	Path directory;
 
@@ -80,6 +82,16 @@ class ImportedLimitsTest {
 	}
 
 	@Test
+	void whatMovesAfterAFirstPromotionIsNamed() throws IOException {
+		String text = ResultCase.with("manages resources\nprimitive x ocf:pacemaker:Dummy\n"
+				+ "location x prefers a score=1\n");
+		ChangePlan plan = Answers.of(text, directory).plan(design(with(text, CLONE
+				+ "location c avoids b\ncolocation x with c:Promoted score=-50")));
+		assertHas(notes(plan), "Once s can be promoted, Pacemaker may move x");
+		assertEquals(List.of("x"), plan.services());
+	}
+
+	@Test
 	void noGuessedOrderIsWrittenDownAsAProcedure() {
 		String guessed = with(CLUSTER, "guessed set-order");
 		assertRefused(() -> Answers.offline(design(guessed), design(with(guessed, "property cluster-delay=90s"))),
@@ -90,8 +102,10 @@ class ImportedLimitsTest {
 	void anOldSchemaIsRaisedOnlyForWhatNeedsIt() throws IOException {
 		Answers old = Answers.of(CLUSTER, directory).withCib(cib -> cib.set("validate-with", "pacemaker-3.2"));
 		assertFalse(notes(old.plan(design(with(CLUSTER, "property cluster-delay=90s")))).contains("schema"));
-		assertHas(notes(old.plan(design(edited(CLUSTER, "x with z", "x with z influence=false")))),
-				"raised from pacemaker-3.2 to pacemaker-3.6");
+		assertFalse(notes(old.plan(design(with(CLUSTER, CLONE)))).contains("schema"));
+		ChangePlan raising = old.plan(design(edited(CLUSTER, "x with z", "x with z influence=false")));
+		assertHas(notes(raising), "raised from pacemaker-3.2 to pacemaker-3.6");
+		assertHas(raising.undoSentence(), "keeps the CIB's schema");
 		assertRefused(() -> old.withCib(cib -> cib.set("validate-with", "pacemaker-2.10"))
 				.plan(design(edited(CLUSTER, "x with z", "x with z influence=false"))), "cibadmin --upgrade");
 	}

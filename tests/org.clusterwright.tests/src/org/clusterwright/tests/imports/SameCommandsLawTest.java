@@ -129,7 +129,8 @@ class SameCommandsLawTest {
 			cat > /etc/motd <<EOF~Welcome~EOF                          | other-commands
 			pcs constraint location web avoids a; cat <<EOF~Done~EOF   | lines
 			'cat <<EOF | ssh a sh~crm_attribute -n a -v b~EOF'         | lines
-			cat > /root/later.sh <<EOF~pcs property set a=b~EOF        | lines
+			cat > /root/undo.sh <<EOF~pcs resource delete web~EOF      | lines
+			: <<OFF~pcs resource delete web~OFF                        | other-commands
 			if true; then~A=a~else~A=b~fi~pcs property set x=$A        | lines
 			pcs resource frobnicate web                                | lines
 			cat > /etc/drbd.d/r1.res <<EOF~resource $UNKNOWN { }~EOF   | lines

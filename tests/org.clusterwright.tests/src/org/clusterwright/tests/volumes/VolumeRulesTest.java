@@ -157,6 +157,7 @@ class VolumeRulesTest {
 				Arguments.of("vm g1\n", "failover-domain d ordered { member a priority 2  member b priority 1 }  vm g3 in d\n"
 						+ "guest g3 prefers a { volume v3  bridge br0  memory 1GiB  cpus 1 }\n", "guest-prefers-elsewhere"),
 				Arguments.of("install pxe }", "install pxe  os-variant win2k22 }  stack el9", "guest-windows"),
+				Arguments.of("install pxe }", "install pxe  os-variant Linux }  stack el9", "guest-system-unknown"),
 				Arguments.of("vm g1\n", "service nfs { start clusterfs shared { start nfsexport e { start nfsclient c { target 192.168.7.0/24 } } } }\n", "gfs2-exported-and-used"),
 				Arguments.of("install pxe", "install pxe uuid x", "guest-uuid"),
 				Arguments.of("install pxe", "install pxe uuid 00000000-0000-0000-0000-000000000001 }\n guest g3 { bridge br0 volume v3 memory 1GiB cpus 1 uuid 00000000-0000-0000-0000-000000000001",

@@ -90,7 +90,8 @@ record Policy(CibDraft cib, EffectiveService service, boolean racesStorage) {
 				.map(score -> Scores.parse(score.value())).orElse(0);
 		// The user's own constraints may give a node any score.
 		boolean hasOwnScores = ConfigFile.CIB.block(design).isPresent()
-				|| !Statements.all(design, ConstraintStatement.class).isEmpty();
+				|| Statements.all(design, ConstraintStatement.class).stream()
+						.anyMatch(constraint -> "location".equals(constraint.getKind()));
 		return service.nodes().size() < 2 || !hasOwnScores && stickiness > (domain().isPresent()
 				|| Settings.find(service.design(), "avoid").isPresent() ? BEST : 0);
 	}
