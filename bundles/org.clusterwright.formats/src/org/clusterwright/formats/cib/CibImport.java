@@ -100,6 +100,7 @@ final class CibImport {
 		cib.root().children("status").forEach(status -> status.children().clear());
 		new FoundState(cib).leaveOut(draft, file);
 		hidePasswords(cib.root(), "password");
+		hideDescribedPasswords();
 		Lifting lifting = new Lifting(draft, parsed, CibTree::derived);
 		ResourceGraph graph = new ResourceGraph(cib);
 		EffectiveCluster cluster = draft.effective();
@@ -130,6 +131,14 @@ final class CibImport {
 			default -> secret;
 		};
 		element.children().forEach(child -> hidePasswords(child, own));
+	}
+
+	/** A description may repeat a password without saying that it is one. A very short one would match by chance. */
+	private void hideDescribedPasswords() {
+		List<String> passwords = draft.secrets().values().stream().filter(password -> password.length() >= 6).toList();
+		cib.root().all().forEach(element -> element.attributes().computeIfPresent("description",
+				(key, value) -> value.map(text -> text.startsWith("@SECRET(") || passwords.stream().noneMatch(text::contains)
+						? text : Settings.text(draft.value("password", text, "description")))));
 	}
 
 	/** Only the CIB says where GFS2 is mounted. */

@@ -101,6 +101,14 @@ class SameCommandsLawTest {
 		assertFalse(SEPARATE.contains(PASSWORD), SEPARATE);
 	}
 
+	@Test
+	void aDescriptionDoesNotTellAPassword() {
+		String design = design(String.join("\n", COMMANDS) + "\ncrm configure primitive d Dummy description=\"u / "
+				+ PASSWORD + "\"\n");
+		assertHas(design, "description=secret");
+		assertFalse(design.contains(PASSWORD), design);
+	}
+
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void asAScript(int seed) {
