@@ -20,6 +20,7 @@ import org.clusterwright.apply.step.LiveCib;
 import org.clusterwright.apply.step.Step;
 import org.clusterwright.apply.step.StepKind;
 import org.clusterwright.core.document.Block;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveGuest;
 
@@ -77,8 +78,10 @@ record AfterSwitch(String test) {
 			List<String> old = EffectiveGuest.diskPathsIn(earlier.text(node, file));
 			List<String> wanted = EffectiveGuest.diskPathsIn(later.text(node, file));
 			Optional<String> disk = wanted.stream().filter(path -> !old.contains(path)).findFirst();
-			if (disk.isPresent() && !wanted.containsAll(old)) {
-				String isDefined = "grep -Fq " + quote("'" + disk.get() + "'") + " " + quote(file);
+			String isDefined = disk.isPresent() && !wanted.containsAll(old)
+					? "grep -Fq " + quote("'" + disk.get() + "'") + " " + quote(file)
+					: hasNewStore(earlier, later, GuestStateFiles.pathOf(guest));
+			if (!isDefined.isEmpty()) {
 				Optional<String> tie = cib(later).all("rsc_colocation").filter(one -> !known.contains(one.id()))
 						.map(one -> quote("//rsc_colocation[@id=\"" + one.id() + "\"]")).findFirst();
 				return Optional.of(isDefined
@@ -86,6 +89,14 @@ record AfterSwitch(String test) {
 			}
 		}
 		return Optional.empty();
+	}
+
+	/** A test for the store of a guest's UEFI variables and its TPM. Empty unless one store replaces another. */
+	private static String hasNewStore(Design earlier, Design later, String file) {
+		String node = later.nodeNames().getFirst();
+		Optional<String> old = GuestStateFiles.storeIn(earlier.text(node, file));
+		return GuestStateFiles.storeIn(later.text(node, file)).filter(store -> !old.orElse(store).equals(store))
+				.map(store -> "grep -Fxq " + quote(store) + " " + quote(file)).orElse("");
 	}
 
 	private static List<RestartAfterCopy> restarts(ChangePlan plan) {

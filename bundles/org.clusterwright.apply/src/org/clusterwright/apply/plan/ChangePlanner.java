@@ -206,6 +206,7 @@ public final class ChangePlanner {
 		setup.addKeys();
 		HostsSteps hosts = new HostsSteps(draft, cib);
 		List<FileChange> restarting = new ArrayList<>(addHosts(hosts));
+		GuestStateSteps guestStates = new GuestStateSteps(draft);
 		files.addPlainFiles();
 		files.addRenewal();
 		collected.addUploadForStorage();
@@ -217,6 +218,7 @@ public final class ChangePlanner {
 		}
 		setup.addAuthentication();
 		setup.addBuildSteps();
+		guestStates.addHook();
 		files.addBootServices();
 		TimeZoneChange.add(draft);
 		if (!admitsNodes) {
@@ -235,6 +237,7 @@ public final class ChangePlanner {
 		new SiteWork(draft).addLogins();
 		membership.addForget(forecast);
 		addStorageAndResources(fencing);
+		guestStates.addStores();
 		collected.addLastStep();
 		if (!membership.replaced().isEmpty() || !draft.state().behind().isEmpty()) {
 			fencing.addCleanup();

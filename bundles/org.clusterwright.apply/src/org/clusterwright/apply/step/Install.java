@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**
@@ -125,8 +126,9 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	/** The other files take effect through a later action, or when a guest starts. A new host name harms nobody. */
 	private static boolean hasUnknownReader(FileChange file) {
 		return switch (file.kind()) {
-			case OTHER -> !RepositoryFiles.isRepositoryFile(file.path()) && Stream.of("</domain>", "virt-install ")
-					.noneMatch(file.after().or(file::before).orElse("")::contains);
+			case OTHER -> !RepositoryFiles.isRepositoryFile(file.path()) && !GuestStateFiles.isOwn(file.path())
+					&& Stream.of("</domain>", "virt-install ")
+							.noneMatch(file.after().or(file::before).orElse("")::contains);
 			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))
 					.containsAll(FileChange.statements(file.before().orElse("").replaceAll("[ \t]+", " ")));
 			default -> false;

@@ -37,15 +37,16 @@ final class DefinitionSwitch {
 		draft = forecast.draft();
 	}
 
-	/** Keeps a guest's new definition out of all other steps. */
-	void hold(DiskUser guest, String path) {
+	/** Keeps a guest's new definition, and the name of its store, out of all other steps. */
+	void hold(DiskUser guest, List<String> paths) {
 		if (guests.isEmpty()) {
 			forecast.beforeRestart().add(new Silent(this::undo));
 		}
 		guests.add(guest);
-		List<FileChange> own = draft.take(file -> file.path().equals(path));
+		List<FileChange> own = draft.take(file -> paths.contains(file.path()));
 		files.addAll(own);
-		List<FileChange> pending = own.stream().filter(file -> draft.node(file.node()).isPending(path)).toList();
+		List<FileChange> pending = own.stream().filter(file -> draft.node(file.node()).isPending(file.path()))
+				.toList();
 		if (guest.isHeldByApply()) {
 			mayBeInstalled |= !pending.isEmpty();
 		} else {

@@ -14,6 +14,7 @@ import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.PredictedCluster;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.storage.DiskComparison.Replacement;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.model.data.DataPlace;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -92,8 +93,21 @@ final class DiskChanges {
 				wanted.stream().map(after::disk).toList())) {
 			switches |= follow(guest, replacement, installed.equals(wanted));
 		}
+		List<String> files = new ArrayList<>(List.of(inUse));
+		String storeFile = definition.storeFile();
+		Optional<String> wantedStore = GuestStateFiles.storeIn(draft.design().text(node, storeFile));
+		Optional<String> installedStore = draft.node(node).file(storeFile).flatMap(GuestStateFiles::storeIn);
+		Optional<String> oldStore = !guest.isHeldByApply() ? installedStore
+				: draft.node(node).activeFile(storeFile).flatMap(GuestStateFiles::storeIn).or(() -> installedStore);
+		if (oldStore.isPresent() && wantedStore.isPresent()) {
+			files.add(storeFile);
+			for (Replacement replacement : comparison.replacements(List.of(before.disk(oldStore.get())),
+					List.of(after.disk(wantedStore.get())))) {
+				switches |= follow(guest, replacement, installedStore.equals(wantedStore));
+			}
+		}
 		if (switches && inUse.equals(definition.path())) {
-			definitions.hold(guest, inUse);
+			definitions.hold(guest, files);
 		}
 	}
 

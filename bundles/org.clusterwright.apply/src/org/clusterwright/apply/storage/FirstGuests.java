@@ -62,7 +62,7 @@ final class FirstGuests {
 	private boolean isWaiting(EffectiveService service) {
 		return service.autostarts() && !Placement.nodes(site.runbook(), service).isEmpty()
 				&& Placement.guest(site.runbook(), service).filter(guest -> !site.managed().hasGuest(name(guest))
-						&& (!guest.disks().isEmpty() || !places.storesOf(guest).isEmpty())).isPresent();
+						&& (!guest.hardDisks().isEmpty() || !places.storesOf(guest).isEmpty())).isPresent();
 	}
 
 	private EffectiveGuest guest(EffectiveService service) {
@@ -125,7 +125,7 @@ final class FirstGuests {
 		stores.forEach(store -> tests.add("mountpoint -q " + quote(store.point())));
 		places.of(guest).stream().filter(disk -> disk.kind() == DataPlace.Kind.IMAGE && disk.mount().isPresent())
 				.forEach(image -> tests.add("[ -s " + quote(image.path().value()) + " ]"));
-		guest.disks().stream().findFirst().ifPresent(disk -> tests.add(hasData(disk, nodes.getFirst())));
+		guest.hardDisks().stream().findFirst().ifPresent(disk -> tests.add(hasData(disk, nodes.getFirst())));
 		tests.add("known=$(virsh --connect qemu:///system list --all --name)");
 		tests.add("! echo \"$known\" | grep -qxF -e " + quote(name(guest)));
 		String test = String.join(" && ", tests);

@@ -6,10 +6,15 @@ import java.util.Optional;
 
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.model.effective.EffectiveGuest;
 
-/** The file that says which disks a guest has. */
-record GuestDefinition(Draft draft, String name, String path) {
+/**
+ * The file that says which disks a guest has.
+ *
+ * @param storeFile the one that names the store for its UEFI variables and its TPM, if it has such a store
+ */
+record GuestDefinition(Draft draft, String name, String path, String storeFile) {
 
 	/** Those that the design writes. */
 	static List<GuestDefinition> all(Draft draft) {
@@ -17,7 +22,8 @@ record GuestDefinition(Draft draft, String name, String path) {
 		for (EffectiveGuest guest : draft.cluster().guests().described()) {
 			String name = guest.name().value();
 			all.add(new GuestDefinition(draft, name,
-					draft.cluster().guests().definitions(guest.design()).value() + "/" + name + ".xml"));
+					draft.cluster().guests().definitions(guest.design()).value() + "/" + name + ".xml",
+					GuestStateFiles.pathOf(guest)));
 		}
 		return all;
 	}

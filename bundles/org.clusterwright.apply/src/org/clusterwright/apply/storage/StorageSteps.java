@@ -207,7 +207,7 @@ public final class StorageSteps {
 
 	private static void noteGrownGuests(StorageSite known) {
 		for (EffectiveGuest guest : known.cluster().guests().described()) {
-			if (guest.disks().stream()
+			if (guest.hardDisks().stream()
 					.flatMap(disk -> Stream.concat(Stream.of(disk.device()),
 							disk.replica().map(resource -> resource.volume().device()).stream()))
 					.anyMatch(device -> known.cluster().nodes().stream()

@@ -104,7 +104,7 @@ public record ServiceSummary(String name, String programs, String addresses, Str
 	}
 
 	private static String disks(EffectiveGuest guest) {
-		return joined(guest.disks().stream().map(disk -> disk.replica().map(one -> "DRBD " + one.name().value())
+		return joined(guest.hardDisks().stream().map(disk -> disk.replica().map(one -> "DRBD " + one.name().value())
 				.orElse(disk.device().value().replaceFirst("^/dev/", ""))));
 	}
 

@@ -13,6 +13,7 @@ import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.NetworkMount;
 
 /** Installing the guests, before the cluster manages them: it would boot them empty. */
@@ -34,7 +35,7 @@ public final class GuestsChapter {
 		out.chapter("Install the guests");
 		out.table(List.of("Guest", "Memory", "CPUs", "Disks", "Network", "Normally on"), guests.stream().map(g -> List.of(RunbookCluster.code(g.name()),
 				RichText.plain(g.memory().value().text()), String.valueOf(g.cpus().value()),
-				g.disks().isEmpty() ? RunbookCluster.NOTHING : g.disks().stream().map(d -> RunbookCluster.code(d.device())).collect(Collectors.joining(", ")),
+				disks(g),
 				g.nics().isEmpty() ? RunbookCluster.NOTHING : g.nics().stream().map(n -> RunbookCluster.code(n.bridge()) + ", " + RichText.value(n.mac().value().lowerCase()))
 						.collect(Collectors.joining("; ")), home(site, g).map(RunbookCluster::code).orElse("any node"))).toList());
 		List<String> points = guests.stream().flatMap(g -> DataPlaces.of(site.cluster()).of(g).stream()).flatMap(d -> d.mount().stream()).map(DataMount::point).toList();
@@ -47,7 +48,7 @@ public final class GuestsChapter {
 		if (guests.stream().anyMatch(g -> !g.images().isEmpty())) {
 			out.note("Image files start small and grow as the guest writes. Watch the free space: a guest is paused when its file system is full.");
 		}
-		List<String> existing = guests.stream().filter(g -> g.settingOrDefault("install").value().equals("import") && g.disks().size() > g.images().size())
+		List<String> existing = guests.stream().filter(g -> g.settingOrDefault("install").value().equals("import") && g.hardDisks().size() > g.images().size())
 				.map(g -> RunbookCluster.code(g.name())).toList();
 		if (!existing.isEmpty()) {
 			out.warn("No operating system is installed in " + RunbookCluster.listed(existing) + " (`install import`). First copy each old disk to its device above, with "
@@ -87,14 +88,20 @@ public final class GuestsChapter {
 		out.run("Mount it by hand for now, and leave it mounted; " + site.manager() + " takes it over later. " + site.onAll(), RunbookCluster.lines(lines));
 	}
 
+	private static String disks(EffectiveGuest guest) {
+		List<String> disks = guest.diskPaths().stream().filter(path -> guest.stateDisk().filter(d -> d.device().equals(path)).isEmpty()).map(RunbookCluster::code).toList();
+		return !disks.isEmpty() ? String.join(", ", disks) : guest.hasRawDisks() ? "in raw XML" : RunbookCluster.NOTHING;
+	}
+
 	private static void firmware(RunbookCluster site, DocumentBuilder out, List<EffectiveGuest> guests) {
-		List<String> uefi = guests.stream().filter(g -> g.uefi().isPresent()).map(g -> RunbookCluster.code(g.name())).toList();
-		if (!uefi.isEmpty() && site.nodes().size() > 1) {
-			out.warn("UEFI boot entries stay on the node that made them, so " + RunbookCluster.listed(uefi) + " must be able to boot from `EFI/BOOT/BOOTX64.EFI`. "
-					+ "In a Debian guest, run `grub-install --force-extra-removable`. Test it with a cold start on each other node **before** the first live migration, which copies the entries.");
+		List<String> stored = guests.stream().flatMap(g -> GuestStates.store(site.cluster(), g).stream().map(store -> RunbookCluster.code(store) + " for " + RunbookCluster.code(g.name()))).toList();
+		if (!stored.isEmpty()) {
+			out.note("UEFI variables and the state of a TPM follow their guest in " + RunbookCluster.listed(stored) + ". Back that up with the guest's disks: an encrypted disk may not open without it.");
 		}
-		if (guests.stream().anyMatch(g -> g.windows11().isPresent())) {
-			out.warn("Windows 11 has a TPM only while it is being installed. Make sure that BitLocker and device encryption are off before you shut it down.");
+		List<String> uefi = guests.stream().filter(g -> g.uefi().isPresent() && GuestStates.losingService(site.cluster(), g).isPresent()).map(g -> RunbookCluster.code(g.name())).toList();
+		if (!uefi.isEmpty()) {
+			out.warn("Without `state-on`, UEFI boot entries stay on the node that made them, so " + RunbookCluster.listed(uefi) + " must be able to boot from `EFI/BOOT/BOOTX64.EFI`. "
+					+ "In a Debian guest, run `grub-install --force-extra-removable`. Test it with a cold start on each other node **before** the first live migration, which copies the entries.");
 		}
 	}
 

@@ -14,7 +14,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		QuorumChecks.class, HeuristicChecks.class, FenceDeviceChecks.class, FenceMethodChecks.class, FenceTargetChecks.class, StorageFenceChecks.class, StorageChecks.class, DeviceChecks.class,
 		StableNameChecks.class, LetterCaseChecks.class, ServiceDataChecks.class, ProxyChecks.class, AddressPlaceholderChecks.class,
 		BackingVolumeChecks.class, DrbdLinkChecks.class, FirstStartChecks.class,
-		DrbdChecks.class, DrbdOptionChecks.class, DrbdSafetyChecks.class, ReplicationLinkChecks.class, VolumeChecks.class, GroupLockChecks.class, FileSystemChecks.class, GuestChecks.class, UnfinishedChecks.class, ServiceChecks.class, PlacementChecks.class, ResourceOrderChecks.class,
+		DrbdChecks.class, DrbdOptionChecks.class, DrbdSafetyChecks.class, ReplicationLinkChecks.class, VolumeChecks.class, GroupLockChecks.class, FileSystemChecks.class, GuestChecks.class, GuestStateChecks.class, UnfinishedChecks.class, ServiceChecks.class, PlacementChecks.class, ResourceOrderChecks.class,
 		ResourceChecks.class, ResourceValueChecks.class, MountChecks.class, FloatingAddressChecks.class, RawChecks.class, ShellSafetyChecks.class,
 		RoutedNetworkChecks.class, HypervisorChecks.class, IpVersionChecks.class, TimingChecks.class, SharedDiskChecks.class, ClientChecks.class,
 		OverrideChecks.class })

@@ -55,8 +55,8 @@ public class GuestChecks extends DslChecks {
 	private static final Pattern IN_FILES = Pattern.compile("/.+/files/[^/]+");
 	private static final Pattern SOURCE = Pattern.compile("import|pxe|/[A-Za-z0-9_.+:@%=,/-]*|(https?|ftp)://[A-Za-z0-9_.+:@%=,/?&~\\[\\]-]+|nfs:[A-Za-z0-9_.+:@%=,/-]+");
 	/** The provision script passes these itself. */
-	private static final Set<String> GENERATED = Set.of("--name", "--ram", "--vcpus", "--uuid", "--disk", "--network", "--graphics", "--os-variant", "--cdrom", "--location",
-			"--import", "--pxe");
+	public static final Set<String> GENERATED = Set.of("--name", "--ram", "--vcpus", "--uuid", "--disk", "--network", "--graphics", "--os-variant", "--cdrom", "--location",
+			"--import", "--pxe", "--reinstall");
 	private static final Pattern UUID = Pattern.compile("[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
 
 	@Check
@@ -99,9 +99,9 @@ public class GuestChecks extends DslChecks {
 			boolean isLocated = cluster.stack().configurable().contains("cib") && cluster.services().all().stream()
 					.anyMatch(s -> s.isVm() && s.name().value().equals(design.getName()) && Stream.of("path", "xmlfile").flatMap(key -> s.parameter(key).stream()).anyMatch(p -> p.value().isSet()));
 			reportValue(Code.GUEST_UNDEFINED, isLocated ? Severity.INFO : Severity.WARNING, guest.name(), design, design.getName());
-		} else if (guest.disks().isEmpty() && !hasRaw(design, "<disk")) {
+		} else if (guest.hardDisks().isEmpty() && !hasRaw(design, "<disk")) {
 			report(Code.GUEST_WITHOUT_DISK, design, DesignPackage.Literals.NAMED__NAME, design.getName());
-		} else if (guest.disks().isEmpty() && !guest.diskPaths().isEmpty() && !guest.settingOrDefault("install").value().equals("import")) {
+		} else if (!guest.libvirt().installsFromDefinition() && guest.disks().isEmpty() && !guest.diskPaths().isEmpty() && !guest.settingOrDefault("install").value().equals("import")) {
 			reportOrigin(Code.GUEST_RAW_DISK, guest.diskPaths().getFirst().origin(), design.getName());
 		}
 		for (EffectiveGuest.Disk disk : guest.disks()) {

@@ -30,6 +30,7 @@ import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.values.Mac;
@@ -75,6 +76,7 @@ final class DomainToDesign {
 		}
 		set("firmware", Optional.of(domain.value("os@firmware").filter("efi"::equals).isPresent() ? "uefi" : "bios"));
 		flag("rng", !domain.all("devices/rng").isEmpty());
+		tpm();
 		disks();
 		nics();
 		console();
@@ -84,7 +86,7 @@ final class DomainToDesign {
 	boolean overrides(EffectiveCluster after, boolean edited) {
 		EffectiveGuest effective = after.guests().of(guest).orElseThrow();
 		Iterator<FoundElement> blocks = blockDisks.iterator();
-		for (int i = 0; i < effective.disks().size(); i++) {
+		for (int i = 0; i < effective.hardDisks().size(); i++) {
 			EffectiveGuest.Disk disk = effective.disks().get(i);
 			Optional<FoundElement> found = disk.image().isEmpty() && blocks.hasNext() ? Optional.of(blocks.next()) : image(disk);
 			if (found.isPresent()) {
@@ -114,6 +116,14 @@ final class DomainToDesign {
 	private void flag(String key, boolean value) {
 		if (before.flag(key).value() != value && cluster.catalog().spec(guest, key).isPresent()) {
 			Parameters.set(guest, key, value ? "yes" : "no");
+		}
+	}
+
+	/** Any other kind of TPM stays raw XML. */
+	private void tpm() {
+		boolean isOurs = domain.all("devices/tpm/backend").stream().anyMatch(b -> b.isType("emulator") && b.children().isEmpty() && b.value("@version").orElse("2.0").equals("2.0"));
+		if (GuestStates.tpm(before).value() != isOurs && cluster.catalog().spec(guest, GuestStates.TPM).isPresent()) {
+			Parameters.set(guest, GuestStates.TPM, isOurs ? "yes" : "no");
 		}
 	}
 
@@ -205,9 +215,14 @@ final class DomainToDesign {
 
 	/** Adds or removes statements until there are {@code count}; those that are not {@code wanted} go first. */
 	private <T extends Statement> List<T> resize(Class<T> type, int count, Predicate<T> wanted, Supplier<T> make) {
-		List<T> all = Statements.all(guest, type);
+		List<T> all = seen(type);
 		all.reversed().stream().sorted(Comparator.comparing(wanted::test)).limit(Math.max(0, all.size() - count)).forEach(EcoreUtil::remove);
 		IntStream.range(all.size(), count).forEach(i -> Insertions.put(guest, make.get()));
-		return Statements.all(guest, type);
+		return seen(type);
+	}
+
+	/** A definition says nothing about the storage for the guest's state. */
+	private <T extends Statement> List<T> seen(Class<T> type) {
+		return Statements.all(guest, type).stream().filter(s -> !(s instanceof GuestDisk disk && disk.isState())).toList();
 	}
 }

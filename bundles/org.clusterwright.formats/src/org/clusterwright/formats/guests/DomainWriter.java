@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.values.Mac;
 import org.clusterwright.model.values.Size;
@@ -74,7 +75,7 @@ final class DomainWriter {
 		if (verbose) {
 			devices.add("emulator", new Effective<>("/usr/libexec/qemu-kvm", fixed));
 		}
-		for (EffectiveGuest.Disk disk : guest.disks()) {
+		for (EffectiveGuest.Disk disk : guest.hardDisks()) {
 			DomainElement element = devices.add("disk", "disk" + guest.disks().indexOf(disk), disk.device().origin())
 					.set("type", disk.image().isPresent() ? "file" : "block").set("device", "disk");
 			DomainElement driver = element.add("driver").set("name", "qemu");
@@ -104,6 +105,11 @@ final class DomainWriter {
 		devices.add("memballoon").set("model", "virtio");
 		if (guest.flag("rng").value()) {
 			devices.add("rng", "rng", guest.flag("rng").origin()).set("model", "virtio").add("backend", new Effective<>("/dev/urandom", fixed)).set("model", "random");
+		}
+		Effective<Boolean> tpm = GuestStates.tpm(guest);
+		if (tpm.value()) {
+			// Without persistent_state, libvirt deletes the state whenever the cluster stops the guest.
+			devices.add("tpm", "tpm", tpm.origin()).set("model", "tpm-crb").add("backend").set("type", "emulator").set("version", "2.0").set("persistent_state", "yes");
 		}
 	}
 

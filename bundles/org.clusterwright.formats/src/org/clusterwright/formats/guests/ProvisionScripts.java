@@ -14,7 +14,6 @@ import org.clusterwright.formats.ShellWords;
 import org.clusterwright.formats.StepScript;
 import org.clusterwright.formats.TracedText;
 import org.clusterwright.formats.TracedWriter;
-import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.Option;
@@ -22,6 +21,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveService;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -58,14 +58,14 @@ public final class ProvisionScripts implements NativeFormat {
 				+ (managed ? ", and hands it over to " + cluster.stack().programs().services() + "." : ".")));
 		guest.preferred().ifPresent(n -> what.add("Run it on " + n.value().hostName().value() + ", its preferred node, if possible. Its volumes must be active."));
 		List<EffectiveGuest.Disk> devices = guest.disks().stream().filter(d -> d.image().isEmpty()).toList();
-		String disks = devices.stream().map(d -> d.device().value()).collect(Collectors.joining(" "));
+		String disks = devices.stream().filter(d -> !d.isState()).map(d -> d.device().value()).collect(Collectors.joining(" "));
 		StepScript script = StepScript.forNodes(Optional.empty(), guest.nodes().isEmpty() ? cluster.nodes() : guest.nodes(), fixed, what,
-				imports || disks.isEmpty() ? "" : "all data on " + disks + ". It refuses volumes that are not blank.");
+				imports ? "" : destroys(guest, disks));
 		TracedWriter out = script.out();
 		String word = word(guest.name());
 		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
 				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word)
-				.line(fixed, (guest.uefi().isPresent() ? " --nvram" : "") + "\"");
+				.line(fixed, (GuestStates.variables(guest).isPresent() ? " --nvram" : "") + "\"");
 		if (managed) {
 			check.refuseIfRunning(out, guest, fixed);
 		}
@@ -75,7 +75,7 @@ public final class ProvisionScripts implements NativeFormat {
 		for (EffectiveGuest.Disk disk : devices) {
 			String device = word(disk.device());
 			out.put(fixed, "[ -b ").put(disk.device().origin(), device).put(fixed, " ] || die \"").put(disk.device()).line(fixed, " is not active here; nothing was changed\"");
-			if (!imports) {
+			if (!imports && !disk.isState()) {
 				out.put(fixed, "must_be_blank ").put(disk.device().origin(), device).line(fixed, "");
 			}
 		}
@@ -83,7 +83,9 @@ public final class ProvisionScripts implements NativeFormat {
 		if (install.value().startsWith("/")) {
 			out.put(fixed, "[ -e ").put(install.origin(), word(install)).line(fixed, " ] || die \"the installation source does not exist; nothing was changed\"");
 		}
-		if (!imports && !disks.isEmpty()) {
+		if (!imports && installsOnRawDisks(guest)) {
+			out.line(guest.name().origin(), "confirm " + ShellWords.quote("This installs " + name + "; any data on its disks will be lost. Not checked: whether those in raw XML are blank."));
+		} else if (!imports && !disks.isEmpty()) {
 			out.put(fixed, "confirm ").put(guest.name().origin(), ShellWords.quote("This installs " + name + "; any data on its volumes will be lost.")).line(fixed, "");
 		}
 		if (imports) {
@@ -96,9 +98,28 @@ public final class ProvisionScripts implements NativeFormat {
 			Effective<String> directory = cluster.guests().images(guest.design());
 			out.line(directory.origin(), "! selinuxenabled 2>/dev/null || restorecon " + word(directory));
 		}
-		command(out, guest, fixed);
+		if (guest.libvirt().installsFromDefinition()) {
+			out.line(cluster.guests().definitions(guest.design()).origin(), "virsh define " + ShellWords.quote(definition(cluster, guest)));
+			out.put(fixed, COMMAND + " \\\n");
+			argument(out, fixed, "--reinstall", guest.name());
+			argument(out, fixed, "--os-variant", guest.settingOrDefault("os-variant"));
+		} else {
+			hardware(out, guest, fixed);
+		}
+		options(out, guest);
+		source(out, guest);
 		handOver(out, cluster, guest, fixed, managed);
 		return out.finish();
+	}
+
+	private static boolean installsOnRawDisks(EffectiveGuest guest) {
+		return guest.libvirt().installsFromDefinition() && guest.hasRawDisks();
+	}
+
+	private static String destroys(EffectiveGuest guest, String devices) {
+		String raw = installsOnRawDisks(guest) ? "all data on its disks in raw XML" : "";
+		return devices.isEmpty() ? raw + (raw.isEmpty() ? "" : ".")
+				: (raw.isEmpty() ? "" : raw + ", and ") + "all data on " + devices + ". It refuses volumes that are not blank.";
 	}
 
 	private static void checkImage(TracedWriter out, EffectiveCluster cluster, EffectiveGuest.Disk image, boolean imports) {
@@ -120,16 +141,18 @@ public final class ProvisionScripts implements NativeFormat {
 		}
 	}
 
-	private static void command(TracedWriter out, EffectiveGuest guest, Origin fixed) {
+	private static String definition(EffectiveCluster cluster, EffectiveGuest guest) {
+		return cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
+	}
+
+	/** EL6's virt-install cannot read a definition. */
+	private static void hardware(TracedWriter out, EffectiveGuest guest, Origin fixed) {
 		out.put(fixed, COMMAND + " \\\n");
 		argument(out, fixed, "--name", guest.name());
 		argument(out, fixed, "--uuid", guest.uuid());
 		argument(out, fixed, "--ram", guest.memory().map(m -> m.bytes() / Size.MIB));
 		vcpus(out, guest, fixed);
 		guest.setting("cpu-model").or(() -> guest.setting("cpu-mode")).ifPresent(m -> argument(out, fixed, "--cpu", m));
-		// Only where the machine type has a default: EL6's virt-install has no such option.
-		guest.catalog().spec(guest.design(), "machine").flatMap(SettingSpec::defaultText).ifPresent(d -> argument(out, fixed, "--machine", guest.settingOrDefault("machine")));
-		guest.uefi().ifPresent(f -> argument(out, fixed, "--boot", f));
 		guest.setting("description").ifPresent(d -> argument(out, fixed, "--description", d));
 		argument(out, fixed, "--os-variant", guest.settingOrDefault("os-variant"));
 		for (EffectiveGuest.Disk disk : guest.disks()) {
@@ -147,13 +170,15 @@ public final class ProvisionScripts implements NativeFormat {
 			out.put(fixed, "\t--nonetworks \\\n");
 		}
 		graphics(out, guest, fixed);
+	}
+
+	private static void options(TracedWriter out, EffectiveGuest guest) {
 		for (Option option : Statements.all(guest.design(), Option.class).stream().filter(o -> !EffectiveGuest.isAttribute(o.getKey())).toList()) {
 			Origin origin = new Origin.Set(option, DesignPackage.Literals.OPTION__KEY);
 			out.put(origin, "\t" + ShellWords.quote(String.valueOf(option.getKey())));
 			option.getValues().forEach(v -> out.put(origin, " " + ShellWords.quote(Settings.text(v))));
 			out.put(origin, " \\\n");
 		}
-		source(out, guest);
 	}
 
 	private static void vcpus(TracedWriter out, EffectiveGuest guest, Origin fixed) {
@@ -198,9 +223,9 @@ public final class ProvisionScripts implements NativeFormat {
 		if (autostart.value() || !managed) {
 			return;
 		}
-		String definition = cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
+		String definition = definition(cluster, guest);
 		out.line(fixed, "# " + cluster.stack().programs().services() + " defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
-		String keep = guest.uefi().isPresent() ? " --keep-nvram" : "";
+		String keep = GuestStates.variables(guest).isPresent() ? " --keep-nvram" : "";
 		// virt-install returns at the first reboot, when Windows Setup is only half done.
 		boolean patient = guest.isWindows() && !guest.settingOrDefault("install").value().equals("import");
 		out.line(fixed, patient ? "say 'Finish Windows Setup, then shut the guest down from inside. This script waits for up to four hours.'\ntries=2880" : "tries=60");

@@ -5,11 +5,14 @@ import static org.clusterwright.formats.ShellWords.quote;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.stack.pacemaker.Distribution;
 import org.clusterwright.model.stack.pacemaker.Trait;
+import org.clusterwright.model.text.DataLines;
 
 /** Where EL's defaults do not suit a cluster: SELinux, firewalld, the journal, libvirt and Apache. */
 record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildStep> steps) {
@@ -18,6 +21,7 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 	/** The tests read the policy store, since semanage takes a second to start. */
 	static final String STORE = "/var/lib/selinux/*/active";
 	private static final String HANDLER_MODULE = "clusterwright_drbd";
+	private static final String HOOK_MODULE = "clusterwright_guest_state";
 	/** RPM labels files by the policy from before its transaction, and the package with DRBD's rules relabels none. */
 	private static final String RELABEL_DRBD = "restorecon -Ri /usr/sbin/drbdadm /usr/sbin/drbdsetup "
 			+ "/usr/lib/ocf/resource.d/linbit /var/lib/drbd";
@@ -116,6 +120,16 @@ record ElSteps(EffectiveCluster cluster, Distribution distribution, List<BuildSt
 		if (WorkloadSteps.hasGuestsOnNfs(cluster)) {
 			steps.add(withBoolean(step("selinux-guests-nfs", section), "virt_use_nfs")
 					.withText("Let the guests use disk images on NFS:"));
+		}
+		if (cluster.guests().described().stream().anyMatch(guest -> GuestStates.store(cluster, guest).isPresent())) {
+			String file = "/var/lib/selinux/" + HOOK_MODULE + ".cil";
+			String lines = DataLines.text(ElSteps.class, "guest-state.cil").lines()
+					.filter(line -> !line.startsWith(";")).map(line -> quote(line.strip()))
+					.collect(Collectors.joining(" "));
+			steps.add(step("selinux-guest-state", section).withTest(hasModule(HOOK_MODULE))
+					.withText("Let libvirt run the hook that brings a guest its UEFI variables and its TPM's state:")
+					.withCommands("printf '%s\\n' " + lines + " > " + file, "semodule -i " + file,
+							"restorecon -i " + GuestStateFiles.HOOK));
 		}
 		// The policy already has a rule for libvirt's own directory.
 		List<String> rules = Stream.concat(WorkloadSteps.guestMounts(cluster).stream()

@@ -23,6 +23,7 @@ import org.clusterwright.formats.gfs2.DlmConf;
 import org.clusterwright.formats.gfs2.FileSystemSteps;
 import org.clusterwright.formats.gfs2.Fstab;
 import org.clusterwright.formats.gfs2.ServiceFileSystemStep;
+import org.clusterwright.formats.guests.GuestStateFiles;
 import org.clusterwright.formats.guests.InstallSources;
 import org.clusterwright.formats.guests.LibvirtDomains;
 import org.clusterwright.formats.guests.ProvisionScripts;
@@ -134,7 +135,7 @@ public final class NativeFormats {
 		return withoutLinkFilesForNetplan(List.of(
 				// The firewall and NFS finish after whatever makes services and DRBD resources.
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(), new AgentMetadata(),
-				new InstallSources(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
+				new InstallSources(), new GuestStateFiles(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
 				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute(), new SbdFile()));
 	}
@@ -193,6 +194,7 @@ public final class NativeFormats {
 		formats.add(new CopyDiskStep());
 		formats.add(new PafSteps());
 		formats.add(new FencePeerWrapper());
+		formats.add(new GuestStateFiles());
 		formats.add(TimeZoneStep.SYSTEMD);
 		formats.add(new RepositoryFiles());
 		formats.add(new BuildScripts());

@@ -4,9 +4,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.Drbd;
+import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.RaceWinners;
+import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.stack.Stacks;
@@ -37,6 +40,17 @@ public final class DrbdDefaults {
 		Settings.list(drbd, RaceWinners.KEY).forEach(winner -> winners.add(winner.value()));
 		winners.add(node);
 		Parameters.set(drbd, RaceWinners.KEY, winners.stream().map(Parameters::text).toList());
+	}
+
+	/** If a resource and another have two primaries, one node has to win both when only their link fails. */
+	public static void decideRaces(DrbdResource replica) {
+		Drbd drbd = (Drbd) replica.eContainer();
+		Replication replication = Stacks.effective((Cluster) drbd.eContainer()).replication();
+		for (List<ReplicatedResource> rivals : RaceWinners.of(replication).undecided()) {
+			if (rivals.stream().anyMatch(one -> one.design() == replica)) {
+				addRaceWinner(drbd, rivals.getFirst().hosts().getFirst().node().name().value());
+			}
+		}
 	}
 
 	private static Set<String> read(Drbd drbd) {

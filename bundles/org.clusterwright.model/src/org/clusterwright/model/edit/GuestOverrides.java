@@ -61,7 +61,7 @@ final class GuestOverrides {
 		}
 		int position = Integer.parseInt(device.group(1));
 		if (path.startsWith("disk")) {
-			return guest.disks().stream().skip(position).findFirst().map(EffectiveGuest.Disk::device);
+			return guest.hardDisks().stream().skip(position).findFirst().map(EffectiveGuest.Disk::device);
 		}
 		return guest.nics().stream().skip(position).findFirst()
 				.map(nic -> device.group(2).startsWith("mac") ? nic.mac().map(Mac::lowerCase) : nic.bridge());

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.Statement;
 import org.clusterwright.model.values.Mac;
@@ -25,6 +26,10 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 	/** A disk on a logical volume, directly on a DRBD resource or in an image file: its path on the node, and the guest's name for it (vda, hda, sda). */
 	public record Disk(Statement design, Optional<EffectiveVolume> volume, Optional<ReplicatedResource> replica, Optional<Image> image, Effective<String> device,
 			Effective<String> target) {
+		/** Whether it holds the UEFI variables and the TPM's state. The guest does not see such a disk. */
+		public boolean isState() {
+			return design instanceof GuestDisk disk && disk.isState();
+		}
 	}
 
 	/** The size that the guest sees, and the format as qemu names it. */
@@ -66,17 +71,32 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 		return disks.stream().flatMap(d -> d.replica().stream()).distinct().toList();
 	}
 
+	/** The disks that the guest sees. They come first in {@link #disks}. */
+	public List<Disk> hardDisks() {
+		return disks.stream().filter(d -> !d.isState()).toList();
+	}
+
+	/** The storage of {@code state-on}. */
+	public Optional<Disk> stateDisk() {
+		return disks.stream().filter(Disk::isState).findFirst();
+	}
+
 	/** The disks that are image files. */
 	public List<Disk> images() {
 		return disks.stream().filter(d -> d.image().isPresent()).toList();
 	}
 
-	/** The files and devices of all its hard disks, including those in raw XML. */
+	/** The files and devices of all its disks, including those in raw XML. */
 	public List<Effective<String>> diskPaths() {
 		return Stream.concat(disks.stream().map(Disk::device), RawDisks.paths(design).stream()).toList();
 	}
 
-	/** The same for any definition, such as one that a node has. */
+	/** Whether it has a hard disk in raw XML, of whatever kind. */
+	public boolean hasRawDisks() {
+		return RawDisks.exist(design);
+	}
+
+	/** Like {@link #diskPaths}, for any definition, such as one that a node has. */
 	public static List<String> diskPathsIn(String xml) {
 		return RawDisks.paths(xml).toList();
 	}
@@ -90,7 +110,7 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 		return setting("os-variant").filter(os -> os.value().startsWith("win")).isPresent();
 	}
 
-	/** The operating system, if it is Windows 11: virt-install gives that UEFI and a TPM whatever it is told. */
+	/** The operating system, if it is Windows 11, which needs UEFI and a TPM. */
 	public Optional<Effective<String>> windows11() {
 		return setting("os-variant").filter(os -> os.value().equals("win11"));
 	}
@@ -110,7 +130,7 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 	/** The elements of the definition that take raw XML, and that the paths of options and of {@code leave-out} start with. */
 	public Set<String> anchors() {
 		Set<String> anchors = new TreeSet<>(List.of("domain", "devices", "memory", "vcpu", "os", "features", "clock", "memballoon"));
-		IntStream.range(0, disks.size()).forEach(i -> anchors.add("disk" + i));
+		IntStream.range(0, hardDisks().size()).forEach(i -> anchors.add("disk" + i));
 		IntStream.range(0, nics.size()).forEach(i -> anchors.add("net" + i));
 		if (describesCpu()) {
 			anchors.add("cpu");
@@ -126,6 +146,9 @@ public record EffectiveGuest(Catalog catalog, LibvirtDialect libvirt, Guest desi
 		}
 		if (flag("rng").value()) {
 			anchors.add("rng");
+		}
+		if (GuestStates.tpm(this).value()) {
+			anchors.add("tpm");
 		}
 		return anchors;
 	}

@@ -169,12 +169,14 @@ public final class Guests {
 		Setting images = Settings.find(guest, "image").orElse(null);
 		for (Statement statement : guest.getStatements()) {
 			Supplier<Effective<String>> target = () -> Effective.derived(prefix + letters(disks.size()), statement, "the disk's position in the guest");
-			if (statement instanceof GuestDisk disk) {
+			if (statement instanceof GuestDisk disk && !disk.isState()) {
 				addDevices(disk, target, disks);
 			} else if (statement == images) {
 				addImages(guest, images, target, disks);
 			}
 		}
+		Statements.all(guest, GuestDisk.class).stream().filter(GuestDisk::isState).forEach(
+				disk -> addDevices(disk, () -> Effective.derived("UEFI and TPM", disk, "it is no disk of the guest"), disks));
 		return disks;
 	}
 

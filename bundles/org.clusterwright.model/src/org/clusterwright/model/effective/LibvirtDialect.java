@@ -19,6 +19,16 @@ public enum LibvirtDialect {
 		return this == V0_9;
 	}
 
+	/** Whether a guest can have UEFI and an emulated TPM. */
+	public boolean hasUefi() {
+		return this != V0_9;
+	}
+
+	/** Whether virt-install can install a guest that is defined already, which came with its version 3.0. */
+	public boolean installsFromDefinition() {
+		return this != V0_9;
+	}
+
 	/** Whether sizes have the attribute unit, which came with 0.9.11. */
 	public boolean hasUnits() {
 		return this != V0_9;

@@ -23,8 +23,16 @@ final class RawDisks {
 				.flatMap(raw -> paths(raw.getText()).map(path -> Effective.set(path, raw, DesignPackage.Literals.RAW__TEXT))).toList();
 	}
 
+	static boolean exist(Guest guest) {
+		return Statements.all(guest, Raw.class).stream().anyMatch(raw -> raw.getText() != null && disks(raw.getText()).findAny().isPresent());
+	}
+
 	static Stream<String> paths(String xml) {
+		return disks(xml).flatMap(disk -> SOURCE.matcher(disk).results()).map(source -> source.group(1));
+	}
+
+	private static Stream<String> disks(String xml) {
 		return Stream.of(COMMENT.matcher(xml).replaceAll("").split("<disk(?=[\\s>])")).skip(1).map(disk -> disk.split("</disk", 2)[0])
-				.filter(disk -> !REMOVABLE.matcher(disk).find()).flatMap(disk -> SOURCE.matcher(disk).results()).map(source -> source.group(1));
+				.filter(disk -> !REMOVABLE.matcher(disk).find());
 	}
 }

@@ -53,7 +53,7 @@ class FollowedDisksTest {
 			}
 			""";
 
-	private static ChangePlan plan(String earlier, String later) throws IOException {
+	static ChangePlan plan(String earlier, String later) throws IOException {
 		Design before = SimulatedCluster.design(earlier);
 		Design after = SimulatedCluster.design(later);
 		return ChangePlanner.plan(new Draft.Inputs(after, Optional.of(before), OfflineState.of(before, after),

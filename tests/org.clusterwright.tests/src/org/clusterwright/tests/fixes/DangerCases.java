@@ -43,6 +43,7 @@ final class DangerCases {
 		String early = STORED.replaceFirst("(?s)start fs .*mariadb } }",
 				"start systemd mariadb  start fs f { mountpoint /var/lib/mysql  fstype ext4 }")
 				.replace("clients 10.0.0.20", "clients 10.0.0.20  start-order written");
+		String guest = Designs.read("testdata/machines/hall.cluster").replace("cpus 1", "cpus 1  tpm yes");
 		return List.of(
 				new FixCase("data-stays-behind/mount", STORED, "mountpoint /var/lib/mysql"),
 				new FixCase("data-stays-behind/shared", DATABASE, "shared-path /var/lib/mysql"),
@@ -50,6 +51,11 @@ final class DangerCases {
 						"setup local-path=/var/lib/redis"),
 				stated("guest-image-unshared", "guest web { image 20GiB  images-in /srv/images }\nvm web\n",
 						"shared-path /srv/images"),
+				new FixCase("guest-tpm-stays-behind", guest, "state-on resource vm1_state"),
+				new FixCase("guest-tpm-stays-behind/none", guest, "tpm no"),
+				new FixCase("guest-tpm-stays-behind/shared", guest, "shared-path /var/lib/libvirt/swtpm"),
+				new FixCase("guest-uefi-stays-behind", guest.replace("tpm yes", "firmware uefi"),
+						"resource vm1_state on vg_guests/vm1_state { minor 1  port 7790  dual-primary }"),
 				new FixCase("wrong-block-device", lun, "path /dev/drbd0"),
 				new FixCase("wrong-block-device/shared", lun.replace("/dev/sdb1", "/dev/sdb2"),
 						"shared-path /dev/sdb2"),

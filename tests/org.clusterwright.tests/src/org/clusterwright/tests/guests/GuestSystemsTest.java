@@ -25,7 +25,7 @@ class GuestSystemsTest {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "linux2022", "generic", "debian13", "detect=on,require=off",
-			"http://debian.org/debian/12" })
+			"http://example.org/system/12" })
 	void virtInstallTakesThese(String name) {
 		assertFalse(GuestSystems.read(false).lacks(name));
 	}

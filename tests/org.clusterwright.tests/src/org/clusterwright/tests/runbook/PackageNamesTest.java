@@ -36,7 +36,7 @@ class PackageNamesTest {
 			    volume-group san on /dev/mapper/mpatha
 			    drbd { version %s  dual-primary  resource r0 on sdb3 }
 			    volume-group vg on r0 { volume g 1GiB gfs2 g mount /g  volume x 1GiB fs xfs }
-			    guest vm1 { firmware uefi  image 1GiB }
+			    guest vm1 { firmware uefi  tpm yes  image 1GiB }
 			    qdevice { host q.example.com }
 			    alerts { mail ops@example.com }
 			    service s { start ip 10.1.0.50/24 }

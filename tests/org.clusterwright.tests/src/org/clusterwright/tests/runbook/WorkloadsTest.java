@@ -52,7 +52,7 @@ class WorkloadsTest {
 	@Test
 	void imagesAreCreatedDefinedAndWaitedFor() {
 		assertInOrder(file(VIRT, "/store/provision/dc1.sh"), "mountpoint -q /store", "[ ! -e /store/images/dc1-disk2.qcow2 ]",
-				"qemu-img create -f qcow2 /store/images/dc1-disk1.qcow2 81920M", "path=/store/images/dc1-disk1.qcow2,bus=virtio,cache=none,format=qcow2");
+				"qemu-img create -f qcow2 /store/images/dc1-disk1.qcow2 81920M", "virsh define /etc/libvirt/cluster/dc1.xml", "--reinstall dc1");
 		assertInOrder(file(VIRT, "/etc/libvirt/cluster/dc1.xml").replace('"', '\''), "<disk type='file'", "type='qcow2'", "file='/store/images/dc1-disk1.qcow2'", "dev='vda'", "dev='vdb'");
 		assertInOrder(file(VIRT, CIB), "order-shared-clone-dc1", "colocation-dc1-shared-clone", "order-shared-clone-dc2", "colocation-dc2-shared-clone",
 				"rsc=\"dc2\" with-rsc=\"dc1\" score=\"-500\"");
@@ -151,7 +151,6 @@ class WorkloadsTest {
 	@CsvSource(delimiter = '|', textBlock = """
 			guest-image-unshared   | image 80GiB          | images-in /srv  image 80GiB
 			guest-image-unshared   | /store/old.img       | /srv/old.img
-			guest-raw-disk         | guest dc2 {          | guest dc2 { install pxe
 			guest-install-unshared | /store/files         | /shared/files
 			bad-value              | mtu 9000             | names "{short}-mig"
 			waits-despite-qdevice  | vm dc1               | vm dc1  qdevice { host q }  votequorum { wait-for-all yes }

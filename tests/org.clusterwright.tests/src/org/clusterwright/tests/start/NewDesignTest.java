@@ -185,7 +185,8 @@ class NewDesignTest {
 	@Test
 	void windows11GetsUefiAndTimeToFinishItsSetup() {
 		String script = clean("guest.2.os=win11").tree("node1").orElseThrow().files().stream().filter(f -> f.path().text().endsWith("/vm2.sh")).findFirst().orElseThrow().content().text();
-		assertTrue(script.contains("--boot uefi") && !script.contains("virsh shutdown"), script);
+		assertTrue(script.contains("--reinstall vm2") && !script.contains("virsh shutdown"), script);
+		assertGenerates(clean("guest.2.os=win11"), "node1", "<os firmware='efi'>", "<tpm ", "resource vm2_state");
 		assertTrue(Designs.codes(review(answers("guest.2.os=win11")).text().replace("firmware uefi", "")).contains("bad-value"));
 	}
 

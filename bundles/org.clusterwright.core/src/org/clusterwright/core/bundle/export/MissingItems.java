@@ -55,7 +55,7 @@ public final class MissingItems {
 
 	/** The guests that have no installation source. An image file is on the packing list instead. */
 	public static List<String> guestsWithoutSystem(EffectiveCluster cluster) {
-		return cluster.guests().all().stream().filter(guest -> guest.disks().size() > guest.images().size())
+		return cluster.guests().all().stream().filter(guest -> guest.hardDisks().size() > guest.images().size())
 				.filter(guest -> guest.settingOrDefault("install").value().equals("import"))
 				.map(guest -> guest.name().value()).toList();
 	}

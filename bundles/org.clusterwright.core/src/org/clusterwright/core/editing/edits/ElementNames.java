@@ -73,7 +73,7 @@ public final class ElementNames {
 			case DrbdPeer p -> "peer " + name(p.getNode());
 			case LogicalVolume v -> "volume " + v.getName();
 			case PhysicalVolume v -> "physical volume " + (v.getResource() == null ? v.getDevice() : name(v.getResource()));
-			case GuestDisk d -> "disk " + name(d.getResource() != null ? d.getResource() : d.getVolume());
+			case GuestDisk d -> (d.isState() ? "state on " : "disk ") + name(d.getResource() != null ? d.getResource() : d.getVolume());
 			case GuestNic n -> "NIC on " + name(n.getBridge());
 			case DomainMember m -> "member " + name(m.getNode());
 			case ResourceDefinition r -> r.getType() + " " + r.getName();

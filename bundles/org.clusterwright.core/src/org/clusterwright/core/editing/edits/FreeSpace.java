@@ -194,7 +194,7 @@ final class FreeSpace {
 	}
 
 	/** Whether a place takes neither new hardware nor space from other storage. */
-	private static boolean isFree(String place) {
+	static boolean isFree(String place) {
 		return !place.startsWith(NEW_DISK) && !place.startsWith(SHRINK);
 	}
 

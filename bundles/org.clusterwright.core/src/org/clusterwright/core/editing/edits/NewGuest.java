@@ -33,6 +33,7 @@ import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
@@ -52,12 +53,15 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 
 /** Adds a guest with all that it needs: its disk, a NIC, and the service that starts and recovers it. */
 public final class NewGuest {
+	private static final String IMAGE = "An image file in ";
+
 	private final Cluster design;
 	private final EffectiveCluster cluster;
 	private final Optional<EObject> row;
 	private final Optional<EffectiveGuest> like;
 	private Optional<Size> newDisk = Optional.empty();
 	private boolean isNew;
+	private boolean isForState;
 
 	/** @param row the storage for its disk, or the guest whose settings it gets instead of the last one's */
 	public NewGuest(Cluster design, Optional<EObject> row) {
@@ -101,7 +105,7 @@ public final class NewGuest {
 	private Map<String, BiConsumer<Guest, Size>> sources(EffectiveNode node) {
 		SequencedMap<String, BiConsumer<Guest, Size>> sources = new LinkedHashMap<>();
 		imageHolders(node).forEach(other -> sources.putIfAbsent(
-				"An image file in " + cluster.guests().images(other.design()).value(),
+				IMAGE + cluster.guests().images(other.design()).value(),
 				(guest, size) -> addImage(guest, size, other)));
 		FreeSpace space = new FreeSpace(cluster, newDisk, row);
 		space.inGroups(group -> suits(group, node)).forEach((place, source) -> sources.put(place,
@@ -139,8 +143,8 @@ public final class NewGuest {
 				() -> Parameters.unset(guest, "images-in"));
 	}
 
-	private static String storageName(Guest guest) {
-		return guest.getName().replaceAll("[^\\w-]", "_");
+	private String storageName(Guest guest) {
+		return isForState ? StateDisks.nameFor(guest) : guest.getName().replaceAll("[^\\w-]", "_");
 	}
 
 	/** A group on DRBD holds the guests of one node, or GFS2, so that a split brain has one side to discard. */
@@ -171,6 +175,7 @@ public final class NewGuest {
 
 	private void attach(Guest guest, Named storage) {
 		GuestDisk disk = Insertions.put(guest, DesignFactory.eINSTANCE.createGuestDisk());
+		disk.setState(isForState);
 		disk.eSet(storage instanceof DrbdResource ? Literals.GUEST_DISK__RESOURCE : Literals.GUEST_DISK__VOLUME,
 				storage);
 		if (storage.eContainer() instanceof VolumeGroup group
@@ -228,7 +233,25 @@ public final class NewGuest {
 		guest.setPrefers(node(node).design());
 		GuestServices.add(guest);
 		guest.setPrefers(null);
+		if (StateDisks.lacks(guest) && !StateDisks.add(guest)) {
+			NewGuest rest = new NewGuest(design, Optional.of(guest));
+			rest.statePlaces(node).stream().filter(FreeSpace::isFree).findFirst()
+					.ifPresent(free -> rest.addStateDisk(guest, node, free));
+		}
 		return guest;
+	}
+
+	/** Those {@link #places} that make new storage of any size. */
+	public List<String> statePlaces(String node) {
+		return places(node).stream().filter(place -> !place.startsWith(IMAGE) && !place.startsWith(FreeSpace.UNUSED))
+				.toList();
+	}
+
+	/** Gives a guest storage for its UEFI variables and its TPM. */
+	public GuestDisk addStateDisk(Guest guest, String node, String place) {
+		isForState = true;
+		addDisk(guest, node, place, StateDisks.SIZE);
+		return Statements.all(guest, GuestDisk.class).stream().filter(GuestDisk::isState).toList().getLast();
 	}
 
 	/** A guest that once had this name has kept the images that are named after it. */

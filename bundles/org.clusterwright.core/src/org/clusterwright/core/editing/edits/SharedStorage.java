@@ -27,9 +27,6 @@ import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.effective.Guests;
-import org.clusterwright.model.effective.RaceWinners;
-import org.clusterwright.model.effective.ReplicatedResource;
-import org.clusterwright.model.effective.Replication;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.stack.Stacks;
@@ -54,12 +51,7 @@ final class SharedStorage {
 				&& Statements.first(drbd, DualPrimary.class).isEmpty()) {
 			Insertions.put(replica, DesignFactory.eINSTANCE.createDualPrimary());
 		}
-		Replication replication = Stacks.effective((Cluster) drbd.eContainer()).replication();
-		for (List<ReplicatedResource> rivals : RaceWinners.of(replication).undecided()) {
-			if (rivals.stream().anyMatch(one -> one.design() == replica)) {
-				DrbdDefaults.addRaceWinner(drbd, rivals.getFirst().hosts().getFirst().node().name().value());
-			}
-		}
+		DrbdDefaults.decideRaces(replica);
 	}
 
 	/** Makes a node one of the two hosts of a new resource. */

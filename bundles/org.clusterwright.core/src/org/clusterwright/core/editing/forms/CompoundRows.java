@@ -78,7 +78,8 @@ public final class CompoundRows {
 	/** The element whose size decides that of a volume, a guest's disk, or a guest with one disk. */
 	static Optional<EObject> sized(EObject row) {
 		if (row instanceof Guest guest) {
-			return only(Statements.all(guest, GuestDisk.class)).flatMap(CompoundRows::sized);
+			return only(Statements.all(guest, GuestDisk.class).stream().filter(disk -> !disk.isState()).toList())
+					.flatMap(CompoundRows::sized);
 		} else if (!isVolume(row) && !(row instanceof GuestDisk)) {
 			return Optional.of(row).filter(one -> one instanceof LogicalVolume || one instanceof Partition
 					|| one instanceof Disk);
@@ -92,7 +93,8 @@ public final class CompoundRows {
 	/** What a volume or a guest's first disk lies on, from the top down. */
 	public static Optional<Effective<String>> layers(EffectiveCluster cluster, EObject row) {
 		if (row instanceof Guest guest) {
-			return Statements.first(guest, GuestDisk.class).flatMap(disk -> layers(cluster, disk))
+			return Statements.all(guest, GuestDisk.class).stream().filter(disk -> !disk.isState()).findFirst()
+					.flatMap(disk -> layers(cluster, disk))
 					.or(() -> cluster.guests().of(guest).flatMap(found -> found.diskPaths().stream().findFirst()));
 		}
 		List<EObject> layers = new ArrayList<>(List.of(row));

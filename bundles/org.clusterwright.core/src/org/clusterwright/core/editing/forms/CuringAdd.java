@@ -49,6 +49,7 @@ public record CuringAdd(FormArea page, FormEdit edit, ElementPath row) {
 			case DISK_UNUSED -> List.of("add-drbdresource", "add-volumegroup", "add-volume", "add-guest");
 			case DRBD_UNUSED -> List.of("add-volumegroup", "add-volume", "add-guest");
 			case VOLUME_GROUP_EMPTY -> List.of("add-physicalvolume");
+			case GUEST_TPM_STAYS_BEHIND, GUEST_UEFI_STAYS_BEHIND -> List.of("add-state-disk");
 			case GUEST_WITHOUT_DISK -> List.of("add-guestdisk");
 			case EMPTY_SERVICE -> List.of("add-serviceresource");
 			default -> List.of();

@@ -52,6 +52,7 @@ import org.clusterwright.model.design.TextValue;
 import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.NextFree;
+import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.GuestEndpoint;
 import org.clusterwright.model.effective.Statements;
@@ -84,6 +85,8 @@ final class ServicePageEdits {
 				FormEdit.of(idOf(Literals.GUEST), "Guest", Dialog.VALUES, ServicePageEdits::addGuest),
 				FormEdit.of(idOf(Literals.GUEST_DISK), "Guest Disk", Dialog.VALUES, ServicePageEdits::addGuestDisk)
 						.in(Guest.class),
+				FormEdit.of("add-state-disk", "Storage for UEFI and TPM", Dialog.VALUES, ServicePageEdits::addStateDisk)
+						.in(Guest.class).when((design, row) -> StateDisks.lacks(around(row, Guest.class))),
 				addingIn(Guest.class, Literals.GUEST_NIC, "Guest NIC", GuestEdits::addNic),
 				addingIn(Guest.class, Literals.VM_SERVICE, "Service for This Guest",
 						(guest, _) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
@@ -270,8 +273,7 @@ final class ServicePageEdits {
 		Guest guest = around(row, Guest.class);
 		entries.explain("Adds a disk to guest " + guest.getName() + ", with its storage.");
 		NewGuest adding = new NewGuest(design, Optional.of(guest));
-		String node = FormFields.PREFERRED_NODE.effective(Stacks.effective(design), guest).map(Effective::value)
-				.or(() -> adding.nodes().stream().findFirst()).orElse("");
+		String node = home(design, guest, adding);
 		String place = place(entries, adding.places(node), adding::setNewDisk);
 		String size = size(entries, "Size", place);
 		entries.complete();
@@ -279,5 +281,21 @@ final class ServicePageEdits {
 		adding.addDisk(guest, node, place, SizeInput.ofStorage(size));
 		return Statements.all(guest, GuestDisk.class).stream().filter(disk -> !before.contains(disk))
 				.map(EObject.class::cast).findFirst().orElse(guest);
+	}
+
+	private static EObject addStateDisk(Cluster design, Optional<EObject> row, Entries entries) {
+		Guest guest = around(row, Guest.class);
+		entries.explain("Adds " + StateDisks.SIZE.text() + " of storage, on which the UEFI variables and the TPM of "
+				+ guest.getName() + " follow it to other nodes.");
+		NewGuest adding = new NewGuest(design, Optional.of(guest));
+		String node = home(design, guest, adding);
+		String place = place(entries, adding.statePlaces(node), adding::setNewDisk);
+		entries.complete();
+		return adding.addStateDisk(guest, node, place);
+	}
+
+	private static String home(Cluster design, Guest guest, NewGuest adding) {
+		return FormFields.PREFERRED_NODE.effective(Stacks.effective(design), guest).map(Effective::value)
+				.or(() -> adding.nodes().stream().findFirst()).orElse("");
 	}
 }

@@ -54,8 +54,8 @@ record MigrationSteps(EffectiveCluster before, EffectiveCluster after, Departure
 	private static List<String> copies(EffectiveCluster cluster, String command) {
 		List<String> lines = new ArrayList<>();
 		for (EffectiveGuest guest : cluster.guests().all()) {
-			for (int i = 0; i < guest.disks().size(); i++) {
-				lines.add(command.formatted(ShellWords.quote(guest.disks().get(i).device().value()), ShellWords.quote("/mnt/backup/" + guest.name().value() + "-" + (i + 1) + ".img")));
+			for (int i = 0; i < guest.hardDisks().size(); i++) {
+				lines.add(command.formatted(ShellWords.quote(guest.hardDisks().get(i).device().value()), ShellWords.quote("/mnt/backup/" + guest.name().value() + "-" + (i + 1) + ".img")));
 			}
 		}
 		return lines;

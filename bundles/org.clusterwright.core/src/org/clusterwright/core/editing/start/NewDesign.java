@@ -21,12 +21,14 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.ClusterVersions;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
@@ -86,6 +88,7 @@ public final class NewDesign {
 			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onSharedStorage();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
+		Statements.all(cluster, Guest.class).stream().filter(StateDisks::lacks).forEach(StateDisks::add);
 		ping(networks, nodes);
 		alerts();
 		networks.proposeSecondLink();

@@ -13,6 +13,7 @@ import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.ServiceSetup;
 import org.clusterwright.model.effective.Effective;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.SetupClause;
 import org.clusterwright.model.findings.Code;
 
@@ -24,6 +25,7 @@ final class DataFixes {
 			also(Code.DATA_STAYS_BEHIND, "shared", DataFixes::shared),
 			also(Code.DATA_STAYS_BEHIND, "local", DataFixes::local),
 			of(Code.GUEST_IMAGE_UNSHARED, DataFixes::shared),
+			also(Code.GUEST_TPM_STAYS_BEHIND, "shared", problem -> shared(problem, GuestStates.TPM_DIRECTORY)),
 			also(Code.WRONG_BLOCK_DEVICE, "shared", DataFixes::shared));
 
 	private DataFixes() {
@@ -56,19 +58,23 @@ final class DataFixes {
 	}
 
 	private static Stream<Cure> shared(Problem problem) {
-		return declare(problem, SetupClause.SHARED_PATH, "All nodes share it by other means");
+		return shared(problem, problem.arg("path"));
+	}
+
+	private static Stream<Cure> shared(Problem problem, String path) {
+		return declare(problem, path, SetupClause.SHARED_PATH, "All nodes share it by other means");
 	}
 
 	private static Stream<Cure> local(Problem problem) {
-		return declare(problem, SetupClause.LOCAL_PATH, "Accept that a failover leaves it behind");
+		return declare(problem, problem.arg("path"), SetupClause.LOCAL_PATH, "Accept that a failover leaves it behind");
 	}
 
-	private static Stream<Cure> declare(Problem problem, String key, String meaning) {
+	private static Stream<Cure> declare(Problem problem, String path, String key, String meaning) {
 		List<String> names = problem.values("service");
 		return problem.effective().services().all().stream().filter(service -> names.contains(service.name().value()))
 				.limit(1).flatMap(service -> {
 					List<String> paths = new ArrayList<>(service.setup(key).stream().map(Effective::value).toList());
-					paths.add(problem.arg("path"));
+					paths.add(path);
 					return problem.change(service.design(), meaning + ": add '" + key + " " + paths.getLast() + "'",
 							block -> ServiceSetup.set(block, key, paths));
 				});

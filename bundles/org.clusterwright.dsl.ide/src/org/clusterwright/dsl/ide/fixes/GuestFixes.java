@@ -17,7 +17,9 @@ import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.EffectiveVolume;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
@@ -52,11 +54,24 @@ final class GuestFixes {
 					g -> g.setPrefers(Statements.all((Cluster) g.eContainer(), Node.class).stream().filter(n -> p.arg("node").equals(n.getName())).findFirst().orElseThrow()))),
 			removing(Code.GUEST_AUTOSTART, s -> "Remove 'autostart'; " + s.services() + " starts the guest"),
 			removing(Code.VM_DEFINITION, s -> "Remove it so that " + s.services() + " uses the generated definition"),
+			of(Code.GUEST_TPM_STAYS_BEHIND, GuestFixes::addStateDisk),
+			also(Code.GUEST_TPM_STAYS_BEHIND, "none", GuestFixes::removeTpm),
+			of(Code.GUEST_UEFI_STAYS_BEHIND, GuestFixes::addStateDisk),
 			value(Code.GUEST_CACHE, "none"),
 			removing(Code.GUEST_UUID, "Remove the UUID and use a derived one"),
 			of(Code.GUEST_UUID_TWICE, p -> p.change(Setting.class, "Remove the UUID and use a derived one", EcoreUtil::remove)));
 
 	private GuestFixes() {
+	}
+
+	private static Stream<Cure> addStateDisk(Problem problem) {
+		return problem.at(Guest.class).flatMap(problem.effective().guests()::of).flatMap(guest -> StateDisks.neighbor(problem.effective(), guest)).stream()
+				.flatMap(beside -> problem.change(Guest.class, "Add " + StateDisks.SIZE.text() + " in " + beside.group().value() + " for its state", StateDisks::add));
+	}
+
+	private static Stream<Cure> removeTpm(Problem problem) {
+		return problem.at(Guest.class).filter(guest -> GuestStates.rawTpm(guest).isEmpty()).stream()
+				.flatMap(guest -> problem.change(guest, "It needs no TPM: set 'tpm no'", g -> Parameters.set(g, GuestStates.TPM, "no")));
 	}
 
 	private static String memory(Problem problem, Guest guest) {

@@ -20,6 +20,7 @@ import org.clusterwright.model.config.ConfigFile;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
+import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
@@ -36,6 +37,7 @@ import org.clusterwright.model.effective.EffectiveResource;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.HiddenValue;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
@@ -259,6 +261,9 @@ public final class PacemakerStack implements Stack {
 		return switch (key) {
 			case "no-quorum-policy" -> Optional.of(CibTree.frozenWithoutQuorum(cluster).orElseGet(() -> Effective.byDefault("stop", owner, "Pacemaker")));
 			case "auto-tie-breaker" -> Sbd.tieBreaker(cluster);
+			case GuestStates.TPM -> owner instanceof Guest guest
+					? cluster.guests().of(guest).map(one -> GuestStates.tpm(one).map(has -> has ? "yes" : "no"))
+					: Optional.empty();
 			case "stonith-timeout" -> Optional.ofNullable(SbdSettings.properties(cluster).get(key));
 			case "mount-options" -> owner instanceof LogicalVolume volume && volume.getGfs2() != null
 					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();

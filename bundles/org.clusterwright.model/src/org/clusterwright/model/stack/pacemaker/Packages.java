@@ -15,6 +15,7 @@ import org.clusterwright.model.effective.DrbdDialect;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
+import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Settings;
@@ -184,6 +185,7 @@ final class Packages {
 			add("guests", BASE, "qemu-kvm libvirt virt-install", "qemu-system-x86 libvirt-daemon-system virtinst");
 			guest.images().forEach(i -> add("disk images", BASE, "qemu-img", "qemu-utils"));
 			Settings.text(guest.design(), "firmware").filter(f -> f.value().equals("uefi")).ifPresent(f -> add("UEFI guests", BASE, "edk2-ovmf", "ovmf"));
+			GuestStates.emulatedTpm(guest).ifPresent(t -> add("guests with a TPM", BASE, "swtpm swtpm-tools", "swtpm swtpm-tools"));
 		}
 		if (CibTree.view(cluster).resources().stream().anyMatch(r -> r.value("type").filter("ethmonitor"::equals).isPresent())) {
 			add("watching links", BASE, "iputils bc", "iputils-arping bc");

@@ -79,8 +79,8 @@ final class StorageTheme {
 						.orElse("host-model"),
 				of("cpu-model", TEXT, "A CPU from virsh cpu-models x86_64. If the nodes' CPUs differ, live migration needs one that all of them support", DOMAIN),
 				of("machine", TEXT, "The machine type: q35, pc, or a fixed version such as pc-q35-7.2", DOMAIN).orElse("q35"),
-				of("firmware", word("bios", "uefi"), "The firmware. UEFI variables do not fail over, so the guest must boot from EFI/BOOT/BOOTX64.EFI", DOMAIN)
-						.orElse("bios"),
+				of("firmware", word("bios", "uefi"), "The firmware", DOMAIN).orElse("bios"),
+				of("tpm", FLAG, "Whether the guest has an emulated TPM 2.0. With os-variant win11, the default is yes", DOMAIN).orElse("no"),
 				of("os-variant", TEXT, "The guest's operating system, from virt-install --osinfo list", "virt-install(1)").orElse("linux2022"),
 				of("autostart", FLAG, "Whether libvirt starts the guest at boot. Not for guests that Pacemaker manages", "virsh(1) autostart").orElse("no"),
 				of("disk-bus", word("virtio", "scsi", "sata", "ide"), "The disk bus; q35 has no IDE", DOMAIN).orElse("virtio"),

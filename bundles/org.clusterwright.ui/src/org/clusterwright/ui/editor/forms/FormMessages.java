@@ -282,6 +282,8 @@ public final class FormMessages extends NLS {
 	public static String services_images;
 	public static String services_inDomain;
 	public static String services_install;
+	public static String services_firmware;
+	public static String services_tpm;
 	public static String services_libvirtAutostart;
 	public static String services_maxRestarts;
 	public static String services_memory;

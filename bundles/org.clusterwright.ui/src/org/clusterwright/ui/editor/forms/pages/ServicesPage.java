@@ -59,7 +59,7 @@ import org.eclipse.swt.widgets.Composite;
 
 /** Guests, where services may run, and the services themselves. */
 public final class ServicesPage extends DesignFormPage {
-	private static final Set<String> GUEST_FIELDS = Set.of("memory", "cpus", "image", "install", "os-variant", "autostart");
+	private static final Set<String> GUEST_FIELDS = Set.of("memory", "cpus", "image", "install", "os-variant", "firmware", "tpm", "autostart");
 
 	public ServicesPage(FormHost editor) {
 		super(editor, FormArea.SERVICES, FormMessages.services_title);
@@ -142,6 +142,8 @@ public final class ServicesPage extends DesignFormPage {
 		section.text("install", FormMessages.services_install, SettingProperty.of("install"));
 		section.text("image", FormMessages.services_images, SettingProperty.of("image"));
 		section.text("os-variant", FormMessages.services_osVariant, SettingProperty.of("os-variant"));
+		section.choice("firmware", FormMessages.services_firmware, SettingProperty.of("firmware"));
+		section.choice("tpm", FormMessages.services_tpm, SettingProperty.of("tpm"));
 		section.choice("guest-autostart", FormMessages.services_libvirtAutostart, SettingProperty.of("autostart"));
 	}
 
