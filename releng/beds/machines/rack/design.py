@@ -109,6 +109,7 @@ class Guest:
     # Where its installation script expects a CD image, or nothing.
     cdrom: str
     script: str
+    is_uefi: bool = False
 
 
 @dataclass(frozen=True)
@@ -189,7 +190,7 @@ def read_guest(resource: Resource, files: dict[str, bytes]) -> Guest:
     cdrom = re.search(r"--cdrom (/\S+)", script)
     attributes = {} if source is None else source.attrib
     return Guest(resource.id, attributes.get("dev", attributes.get("file", "")), cdrom[1] if cdrom else "",
-                 path.removeprefix("files"))
+                 path.removeprefix("files"), b"firmware='efi'" in files[str(definition)])
 
 
 def read_resources(files: dict[str, bytes]) -> list[Resource]:

@@ -11,28 +11,47 @@ from host import run
 from rack import Rack
 
 
-def cdrom_image() -> bytes:
+def cdrom_image(guest: Guest) -> bytes:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         (folder / "cd").mkdir()
-        run("as", "--32", "-o", "guest.o", Path(__file__).with_name("tiny-guest.s"), cwd=folder)
-        run("ld", "-m", "elf_i386", "-Ttext", "0x7c00", "--oformat", "binary", "-o", "cd/boot", "guest.o", cwd=folder)
-        run("xorriso", "-as", "mkisofs", "-quiet", "-b", "boot", "-no-emul-boot", "-boot-load-size", "1",
-            "-o", "guest.iso", "cd", cwd=folder)
+        boot = make_efi_disk(folder) if guest.is_uefi else make_boot_sector(folder)
+        run("xorriso", "-as", "mkisofs", "-quiet", *boot, "-no-emul-boot", "-o", "guest.iso", "cd", cwd=folder)
         return (folder / "guest.iso").read_bytes()
+
+
+def make_boot_sector(folder: Path) -> list[str]:
+    """Writes cd/boot, and returns how a CD starts it."""
+    run("as", "--32", "-o", "guest.o", Path(__file__).with_name("tiny-guest.s"), cwd=folder)
+    run("ld", "-m", "elf_i386", "-Ttext", "0x7c00", "--oformat", "binary", "-o", "cd/boot", "guest.o", cwd=folder)
+    return ["-b", "boot", "-boot-load-size", "1"]
+
+
+def make_efi_disk(folder: Path) -> list[str]:
+    """The same for UEFI. The file system leaves its first sectors to the counters."""
+    run("gcc", "-c", "-Os", "-Wall", "-Werror", "-fpic", "-ffreestanding", "-fno-stack-protector", "-fshort-wchar",
+        "-mno-red-zone", "-DGNU_EFI_USE_MS_ABI", "-I/usr/include/efi", "-I/usr/include/efi/x86_64", "-o", "guest.o",
+        Path(__file__).with_name("tiny-uefi-guest.c"), cwd=folder)
+    run("ld", "-shared", "-Bsymbolic", "-T/usr/lib/elf_x86_64_efi.lds", "/usr/lib/crt0-efi-x86_64.o", "guest.o",
+        "-L/usr/lib", "-lefi", "-lgnuefi", "-o", "guest.so", cwd=folder)
+    (folder / "EFI/BOOT").mkdir(parents=True)
+    sections = [f"--only-section={name}" for name in (".text", ".*data", ".dynamic", ".rel*")]
+    run("objcopy", *sections, "--output-target=efi-app-x86_64", "guest.so", "EFI/BOOT/BOOTX64.EFI", cwd=folder)
+    run("mformat", "-C", "-T", "2048", "-h", "2", "-s", "32", "-R", "8", "-i", "cd/boot", cwd=folder)
+    run("mcopy", "-s", "-i", "cd/boot", "EFI", "::", cwd=folder)
+    return ["-e", "boot"]
 
 
 def put_cdrom_in_place(rack: Rack) -> None:
     """The runbook asks for this in prose."""
-    image = cdrom_image()
-    for path in sorted({guest.cdrom for guest in rack.design.guests}):
+    for path, image in {guest.cdrom: cdrom_image(guest) for guest in rack.design.guests}.items():
         for node in rack.nodes:
             rack.consoles[node].run(f"cat > {shlex.quote(path)}", stdin=image)
 
 
 def install(rack: Rack, guest: Guest, node: str) -> None:
     rack.note(f"installing {guest.resource} on {node}")
-    rack.consoles[node].run(f"cat > {shlex.quote(guest.cdrom)}", stdin=cdrom_image())
+    rack.consoles[node].run(f"cat > {shlex.quote(guest.cdrom)}", stdin=cdrom_image(guest))
     rack.consoles[node].run(f"sh {shlex.quote(guest.script)}", 600, b"yes\n")
 
 

@@ -66,9 +66,10 @@ class Office:
             stem.parent.mkdir(parents=True, exist_ok=True)
             run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", f"/CN={file.stem}.example",
                 "-keyout", f"{stem}.key", "-out", f"{stem}.crt")
-        for medium in (collected / "supplied" / guest.cdrom.lstrip("/") for guest in design.guests if not since):
+        for guest in [] if since else design.guests:
+            medium = collected / "supplied" / guest.cdrom.lstrip("/")
             medium.parent.mkdir(parents=True, exist_ok=True)
-            medium.write_bytes(guests.cdrom_image())
+            medium.write_bytes(guests.cdrom_image(guest))
         self.secrets |= {line.split()[1] for line in listed.splitlines() if line.startswith("secret ")}
         self.write("values", "".join(f"{name}={password}\n" for name in self.secrets))
         output = self.folder / file.stem

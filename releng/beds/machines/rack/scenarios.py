@@ -4,6 +4,7 @@ import shlex
 from collections.abc import Callable
 
 import disk_failures
+import firmware
 import jobs
 import life
 import offline
@@ -238,7 +239,7 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
-    "drill": jobs.drill, "renumber": renumbering.renumber, **AT_SITE,
+    "drill": jobs.drill, "renumber": renumbering.renumber, "firmware": firmware.move_and_hang, **AT_SITE,
 }
 
 
@@ -258,6 +259,8 @@ def obstacle(name: str, trial: Trial) -> str:
         return "it takes other subnets, a client that connects anew, and no stock machines"
     if name in ("offline", *AT_SITE) and not design.carried:
         return "it has a build of its own, and runs only if it is named"
+    if name == "firmware" and not (trial.is_by_apply and any(guest.is_uefi for guest in design.guests)):
+        return "it takes a guest with UEFI, and a build by apply"
     if name == "site-move" and not design.guests:
         return "the design has no guest"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
