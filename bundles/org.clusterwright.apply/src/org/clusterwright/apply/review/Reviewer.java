@@ -29,6 +29,7 @@ import org.clusterwright.model.text.WordList;
 /** Adds to a plan what it changes, in the design's words, and whose work it undoes. */
 public final class Reviewer {
 	private static final int MOST_ADOPTED = 20;
+	private static final String BUILD = "build the cluster on ";
 	private static final Pattern VALUES = Pattern.compile(" (\\(not set\\)|\\S+)" + OutlineDifference.ARROW + ".*");
 	/** How the labels of a part's statements begin. */
 	private static final Map<ManagedPart, String> STATEMENTS = Map.of(ManagedPart.NETWORK, "network|bond|NIC|address",
@@ -69,7 +70,7 @@ public final class Reviewer {
 		}
 		Draft draft = new Draft(proposal.inputs());
 		if (draft.isBuild()) {
-			return review(List.of("build the cluster on " + WordList.of(design.nodeNames())), List.of());
+			return review(List.of(BUILD + WordList.of(design.nodeNames())), List.of());
 		}
 		List<Change> edits = previous.map(old -> between(old, design)).orElse(List.of());
 		Optional<JournalEntry> last = proposal.state().lastEntry();
@@ -78,8 +79,10 @@ public final class Reviewer {
 		HandEdits handEdits = new HandEdits(draft, last);
 		// An apply to a cluster that it has not built begins by recording the design that it has found.
 		boolean isFirst = proposal.state().appliedDesign().isEmpty();
-		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal),
-				isFirst && last.filter(entry -> !entry.isComplete()).isPresent()));
+		// At a site, the nodes have a design from their bundles before the build begins.
+		boolean isBuilding = unfinished(journal).stream().anyMatch(recorded -> isFirst
+				|| recorded.entry().changes().stream().anyMatch(change -> change.startsWith(BUILD)));
+		List<Undone> undone = new ArrayList<>(handEdits.undone(applied(journal), isBuilding));
 		undone.addAll(LaterApplies.undone(language, journal, design, edits, this::isOwn));
 		ChangedPasswords passwords = new ChangedPasswords(draft);
 		undone.addAll(passwords.undone(shells, last.filter(this::isOwn).isPresent(), !edits.isEmpty()));
@@ -156,8 +159,7 @@ public final class Reviewer {
 		if (proposal.state().appliedDesign().isPresent()) {
 			proposal.inputs().previous().ifPresent(designs::add);
 		}
-		for (Recorded unfinished : journal.reversed().stream().takeWhile(recorded -> !recorded.entry().isComplete())
-				.toList()) {
+		for (Recorded unfinished : unfinished(journal)) {
 			Optional<Design> begun = design.isStoredAs(unfinished.design()) ? Optional.of(design)
 					: Design.despiteErrors(language.validate(unfinished.design()));
 			if (begun.isPresent()) {
@@ -165,6 +167,11 @@ public final class Reviewer {
 			}
 		}
 		return designs;
+	}
+
+	/** The entries since the last one that was completed. */
+	private static List<Recorded> unfinished(List<Recorded> journal) {
+		return journal.reversed().stream().takeWhile(recorded -> !recorded.entry().isComplete()).toList();
 	}
 
 	/** Colleagues may share an account, but then they have different copies of the design. */

@@ -299,11 +299,21 @@ class PlanReviewTest {
 
 	@Test
 	void whatAnUnfinishedBuildHasNotLoadedWasRemovedByNobody() throws IOException {
-		cluster = new SimulatedCluster(edited(TEXT, MAIL, ""), directory);
+		cluster = new SimulatedCluster(TEXT, directory,
+				Optional.of(design(edited(TEXT, MAIL, "")).text("one", SimulatedCluster.CIB)));
 		record(1, PlanRun.who(), "/mine.cluster", TEXT, JournalEntry.FAILED);
 		List.of("one", "two").forEach(node -> cluster.answer(node, "file " + SimulatedCluster.CIB,
 				design(TEXT).text(node, SimulatedCluster.CIB)));
 		answer("design", "");
+		assertEquals(List.of(), undone(plan(TEXT)));
+
+		// At a site, the bundles have left the design on the nodes. Only the journal tells a build from a change.
+		answer("design", TEXT);
+		assertEquals(1, undone(plan(TEXT)).size());
+		Path entry = directory.resolve("journal/000001/entry.json");
+		Files.writeString(entry, edited(Files.readString(entry), "\"changes\": []",
+				"\"changes\": [\"build the cluster on one and two\"]"));
+		answer("entry", Files.readString(entry));
 		assertEquals(List.of(), undone(plan(TEXT)));
 	}
 
