@@ -66,6 +66,14 @@ guest() {
   put "$PWD/conf" "<domain type='qemu'><name>g</name><memory>1024</memory><os><type>hvm</type></os>" \
     "<devices>$*</devices></domain>"
 }
+stateful_guest() { # the end of its UUID
+  uuid=00000000-0000-0000-0000-0000000000$1
+  guest
+  sed -i "s|</name>|&<uuid>$uuid</uuid>|" conf
+  mkdir -p /etc/libvirt/guest-state.d /etc/libvirt/hooks/qemu.d /usr/local/sbin
+  put "/etc/libvirt/guest-state.d/$uuid.conf" "$PWD/state"
+  touch /etc/libvirt/hooks/qemu.d/clusterwright-guest-state /usr/local/sbin/clusterwright-guest-state
+}
 database() { put "$PWD/data/PG_VERSION" 15; put "$PWD/data/postgresql.conf" "$@"; chown -R postgres "$PWD/data"; }
 unit() { # name, command, more of what systemctl shows
   name=$1 command=$2

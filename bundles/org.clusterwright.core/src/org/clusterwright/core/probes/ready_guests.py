@@ -74,11 +74,25 @@ def need_guest(inquiry: Inquiry) -> None:
                 inquiry.ask(LIKELY, "device" if disk.startswith("/dev/") else "path", disk)
             else:
                 inquiry.note(HINT, "device", "pool", Answer(UNKNOWN, "a disk is in a pool, or on the network"))
+    need_guest_state(inquiry, domain)
     for source in domain.iterfind("devices/interface/source"):
         if source.get("network"):
             inquiry.ask(HINT if is_started_later else GUESS, "libvirt", source.get("network", ""))
         elif source.get("bridge") or source.get("dev"):
             inquiry.ask(LIKELY, "nic", source.get("bridge", source.get("dev", "")))
+
+
+def need_guest_state(inquiry: Inquiry, domain: ElementTree.Element) -> None:
+    """A node without these files would start the guest all the same, with other UEFI variables and another TPM."""
+    if domain.find("devices/tpm/backend[@type='emulator']") is not None:
+        inquiry.ask(LIKELY, "program", "swtpm")
+    conf = f"/etc/libvirt/guest-state.d/{os.path.basename(domain.findtext('uuid', '').lower())}.conf"
+    for store in re.findall("(?m)^/.*", read(conf)):
+        for path in (conf, "/etc/libvirt/hooks/qemu.d/clusterwright-guest-state",
+                     "/usr/local/sbin/clusterwright-guest-state"):
+            inquiry.ask(LIKELY, "path", path, share=True)
+        if store.startswith("/dev/"):
+            inquiry.ask(LIKELY, "device", store)
 
 
 def guest_complaint(path: str) -> str:
