@@ -195,15 +195,7 @@ public final class ChangePlanner {
 		FileSteps files = new FileSteps(draft);
 		FenceSteps fencing = new FenceSteps(draft, cib);
 		CollectedSteps collected = new CollectedSteps(draft, storage.supplies());
-		collected.addUpload();
-		membership.addLeave(forecast);
-		new NodeNaming(draft).addSteps();
-		new RestoreSteps(draft).addAccounts();
-		files.addRepositories();
-		setup.addPackages();
-		collected.addSupplies();
-		setup.addNewNodes();
-		setup.addKeys();
+		addFirstSteps(setup, files, collected);
 		HostsSteps hosts = new HostsSteps(draft, cib);
 		List<FileChange> restarting = new ArrayList<>(addHosts(hosts));
 		GuestStateSteps guestStates = new GuestStateSteps(draft);
@@ -253,6 +245,18 @@ public final class ChangePlanner {
 		firewall.close();
 		hosts.addLast();
 		addLastSteps(files, fencing);
+	}
+
+	private void addFirstSteps(NodeSetupSteps setup, FileSteps files, CollectedSteps collected) throws IOException {
+		collected.addUpload();
+		membership.addLeave(forecast);
+		new NodeNaming(draft).addSteps();
+		new RestoreSteps(draft).addAccounts();
+		files.addRepositories();
+		setup.addPackages();
+		collected.addSupplies();
+		setup.addNewNodes();
+		setup.addKeys();
 	}
 
 	private void addLastSteps(FileSteps files, FenceSteps fencing) throws IOException {

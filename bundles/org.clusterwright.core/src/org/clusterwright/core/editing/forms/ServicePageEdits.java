@@ -86,7 +86,7 @@ final class ServicePageEdits {
 				FormEdit.of(idOf(Literals.GUEST_DISK), "Guest Disk", Dialog.VALUES, ServicePageEdits::addGuestDisk)
 						.in(Guest.class),
 				FormEdit.of("add-state-disk", "Storage for UEFI and TPM", Dialog.VALUES, ServicePageEdits::addStateDisk)
-						.in(Guest.class).when((design, row) -> StateDisks.lacks(around(row, Guest.class))),
+						.in(Guest.class).when((_, row) -> StateDisks.lacks(around(row, Guest.class))),
 				addingIn(Guest.class, Literals.GUEST_NIC, "Guest NIC", GuestEdits::addNic),
 				addingIn(Guest.class, Literals.VM_SERVICE, "Service for This Guest",
 						(guest, _) -> GuestServices.add(guest).getGuest()).when((design, row) -> GuestServices
