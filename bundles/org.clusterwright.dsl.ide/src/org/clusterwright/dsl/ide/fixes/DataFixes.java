@@ -5,6 +5,7 @@ import static org.clusterwright.dsl.ide.fixes.FixRule.of;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.data.DataPlaces;
@@ -25,7 +26,7 @@ final class DataFixes {
 			also(Code.DATA_STAYS_BEHIND, "shared", DataFixes::shared),
 			also(Code.DATA_STAYS_BEHIND, "local", DataFixes::local),
 			of(Code.GUEST_IMAGE_UNSHARED, DataFixes::shared),
-			also(Code.GUEST_TPM_STAYS_BEHIND, "shared", problem -> shared(problem, GuestStates.TPM_DIRECTORY)),
+			also(Code.GUEST_TPM_STAYS_BEHIND, "shared", problem -> shared(problem, () -> GuestStates.TPM_DIRECTORY)),
 			also(Code.WRONG_BLOCK_DEVICE, "shared", DataFixes::shared));
 
 	private DataFixes() {
@@ -58,23 +59,24 @@ final class DataFixes {
 	}
 
 	private static Stream<Cure> shared(Problem problem) {
-		return shared(problem, problem.arg("path"));
+		return shared(problem, () -> problem.arg("path"));
 	}
 
-	private static Stream<Cure> shared(Problem problem, String path) {
+	private static Stream<Cure> shared(Problem problem, Supplier<String> path) {
 		return declare(problem, path, SetupClause.SHARED_PATH, "All nodes share it by other means");
 	}
 
 	private static Stream<Cure> local(Problem problem) {
-		return declare(problem, problem.arg("path"), SetupClause.LOCAL_PATH, "Accept that a failover leaves it behind");
+		return declare(problem, () -> problem.arg("path"), SetupClause.LOCAL_PATH,
+				"Accept that a failover leaves it behind");
 	}
 
-	private static Stream<Cure> declare(Problem problem, String path, String key, String meaning) {
+	private static Stream<Cure> declare(Problem problem, Supplier<String> path, String key, String meaning) {
 		List<String> names = problem.values("service");
 		return problem.effective().services().all().stream().filter(service -> names.contains(service.name().value()))
 				.limit(1).flatMap(service -> {
 					List<String> paths = new ArrayList<>(service.setup(key).stream().map(Effective::value).toList());
-					paths.add(path);
+					paths.add(path.get());
 					return problem.change(service.design(), meaning + ": add '" + key + " " + paths.getLast() + "'",
 							block -> ServiceSetup.set(block, key, paths));
 				});
