@@ -139,6 +139,9 @@ final class FirstGuests {
 					+ quote(store.id()) + " 2>/dev/null | grep -q 'is running on'; fi";
 			advice += "That takes the node on which " + store.point() + " is mounted. ";
 		}
+		// The way back from a change that has not removed the guest yet finds it running.
+		test = "cibadmin --query --xpath " + quote("//primitive//nvpair[@name=\"config\" and contains(@value, \"/"
+				+ name(guest) + ".xml\")]") + " > /dev/null 2>&1 || { " + test + "; }";
 		site.changes().add("Have the system of the guest " + name(guest) + " installed", guest.name().origin(),
 				new ShellActions.Require(nodes.stream().map(StorageSite::name).toList(), test,
 						advice + "When that has ended, apply again."));

@@ -63,12 +63,13 @@ public final class ProvisionScripts implements NativeFormat {
 				imports ? "" : destroys(guest, disks));
 		TracedWriter out = script.out();
 		String word = word(guest.name());
-		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
-				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word)
-				.line(fixed, (GuestStates.variables(guest).isPresent() ? " --nvram" : "") + "\"");
+		// This comes first, because libvirt also knows a guest that the cluster runs, and the next advice would end that.
 		if (managed) {
 			check.refuseIfRunning(out, guest, fixed);
 		}
+		out.put(fixed, "! virsh dominfo ").put(guest.name().origin(), word).put(fixed, " >/dev/null 2>&1 || die \"the guest is already defined here; nothing was changed. After a failed installation: virsh destroy ")
+				.put(guest.name().origin(), word).put(fixed, "; virsh undefine ").put(guest.name().origin(), word)
+				.line(fixed, (GuestStates.variables(guest).isPresent() ? " --nvram" : "") + "\"");
 		guest.replicas().forEach(r -> out.line(r.name().origin(), "drbdadm primary " + word(r.name()) + " || die " + word(r.name())
 				+ " 'cannot become primary here: it must be up, and not in use on another node'"));
 		guest.images().forEach(image -> checkImage(out, cluster, image, imports));

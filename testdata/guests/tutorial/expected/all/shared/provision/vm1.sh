@@ -4,12 +4,12 @@
 # Destroys: all data on /dev/an1-vg0/vm0001_1. It refuses volumes that are not blank.
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
-! virsh dominfo vm1 >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy vm1; virsh undefine vm1"
 services=$(clustat -x) || die "clustat does not say whether the guest runs on another node; nothing was changed"
 case $(say "$services" | grep 'name="vm:vm1"' || true) in
 '' | *'state_str="disabled"'* | *'state_str="stopped"'* | *'state_str="failed"'*) ;;
 *) die "rgmanager is running the guest; nothing was changed. To reinstall it, first run: clusvcadm -d vm:vm1" ;;
 esac
+! virsh dominfo vm1 >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy vm1; virsh undefine vm1"
 [ -b /dev/an1-vg0/vm0001_1 ] || die "/dev/an1-vg0/vm0001_1 is not active here; nothing was changed"
 must_be_blank /dev/an1-vg0/vm0001_1
 [ -e /shared/files/el6.iso ] || die "the installation source does not exist; nothing was changed"

@@ -80,5 +80,6 @@ class FirstGuestsTest {
 		node.program("virsh", "echo vm1");
 		Files.delete(second);
 		assertEquals(1, node.run(test, "").exit(), "an image is missing");
+		assertEquals(0, node.silent("cibadmin").run(test, "").exit(), "on the way back, Pacemaker may still have it");
 	}
 }

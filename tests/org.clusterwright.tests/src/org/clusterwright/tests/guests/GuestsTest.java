@@ -135,6 +135,7 @@ class GuestsTest {
 			assertEquals("", node.calls());
 			node.with(trouble[0], trouble[0].equals("DEFINED") ? "1" : "");
 		}
+		assertTrue(node.with("DEFINED", "0").with("STATE_STR", "started").run(script, "yes\n").output().contains("rgmanager is running the guest"));
 		assertTrue(node.program("clustat", "exit 1").run(script, "yes\n").output().contains("clustat does not say"));
 		assertEquals("", node.calls());
 		assertTrue(node.program("uname", "echo elsewhere").run(script, "yes\n").output().contains("this is elsewhere"));
