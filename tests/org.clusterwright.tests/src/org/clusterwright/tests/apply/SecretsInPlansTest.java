@@ -19,10 +19,12 @@ import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.status.live.Place;
 import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.PlantedSecrets;
+import org.clusterwright.tests.StartsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No key or password of a design or a node is in a plan, in drift or in the journal. */
+@StartsPrograms
 class SecretsInPlansTest {
 	private static final Design PLANTED = SimulatedCluster.design(PlantedSecrets.design());
 
