@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 import org.clusterwright.apply.cib.CibElement;
 import org.clusterwright.apply.nodes.RefusalCode;
@@ -30,6 +31,8 @@ import org.clusterwright.model.findings.Finding;
  */
 final class GuestStateSteps {
 	private final Draft draft;
+	/** The changed files, by their names. */
+	private final Map<String, List<FileChange>> definitions;
 	private final List<FileChange> early;
 	private final List<FileChange> late = new ArrayList<>();
 	private final List<String> fills = new ArrayList<>();
@@ -37,12 +40,17 @@ final class GuestStateSteps {
 	/** After new nodes and the storage have taken their files. */
 	GuestStateSteps(Draft draft) {
 		this.draft = draft;
+		definitions = draft.allFiles().stream()
+				.collect(Collectors.groupingBy(file -> file.path().substring(file.path().lastIndexOf('/') + 1)));
 		Map<String, EffectiveGuest> earlier = new HashMap<>();
 		draft.previous().stream().flatMap(old -> old.cluster().guests().described().stream())
 				.forEach(guest -> earlier.put(GuestStateFiles.pathOf(guest), guest));
+		Map<String, EffectiveGuest> gone = new HashMap<>(earlier);
+		draft.cluster().guests().described().forEach(guest -> gone.remove(GuestStateFiles.pathOf(guest)));
 		for (EffectiveGuest guest : draft.cluster().guests().described()) {
+			warnOfLosses(guest);
 			GuestStates.store(draft.cluster(), guest).ifPresent(store -> {
-				refuseOtherUuid(guest, earlier);
+				refuseOtherUuid(guest, gone);
 				if (earlier.containsKey(GuestStateFiles.pathOf(guest)) || primitive(guest).isPresent()) {
 					addFirstStore(guest, store.value());
 				}
@@ -52,24 +60,44 @@ final class GuestStateSteps {
 		early = draft.take(file -> GuestStateFiles.isOwn(file.path()));
 	}
 
+	private void warnOfLosses(EffectiveGuest guest) {
+		String name = guest.name().value();
+		if (definitions.getOrDefault(name + ".xml", List.of()).stream()
+				.anyMatch(file -> hasTpm(file.before()) && !file.isRemoved() && !hasTpm(file.after()))) {
+			draft.warn(name + " loses its TPM when it next starts, which may be in a failover. First turn off "
+					+ "BitLocker, and whatever else in it keeps a key there.");
+		}
+		if (GuestStates.hasState(guest)
+				&& !draft.files(file -> file.isRemoved() && file.path().equals(GuestStateFiles.pathOf(guest)))
+						.isEmpty()) {
+			draft.warn("The UEFI variables and the TPM's state of " + name + " no longer follow it. Keep it on its "
+					+ "node, also during this change.");
+		}
+	}
+
+	private static boolean hasTpm(Optional<String> definition) {
+		return definition.filter(text -> text.contains("<tpm")).isPresent();
+	}
+
 	/** A UUID that is not written follows from the guest's name, so typing another name changes it. */
-	private void refuseOtherUuid(EffectiveGuest guest, Map<String, EffectiveGuest> earlier) {
+	private void refuseOtherUuid(EffectiveGuest guest, Map<String, EffectiveGuest> gone) {
 		List<String> disks = guest.diskPaths().stream().map(Effective::value).toList();
-		draft.files(file -> file.isRemoved() && earlier.containsKey(file.path())).stream()
-				.map(file -> earlier.get(file.path()))
+		draft.files(file -> file.isRemoved() && gone.containsKey(file.path())).stream()
+				.map(file -> gone.get(file.path()))
 				.filter(old -> old.name().value().equals(guest.name().value())
 						|| old.diskPaths().stream().map(Effective::value).anyMatch(disks::contains))
 				.findFirst().ifPresent(old -> draft.refuse(RefusalCode.UNSUPPORTED, "With another UUID, "
 						+ guest.name().value() + " would lose its UEFI variables and its TPM's state. Give it 'uuid "
-						+ old.uuid().value() + "'. If it is a new guest, remove the old one in a change of its own."));
+						+ old.uuid().value() + "', and its NICs their MAC addresses. If it is a new guest, remove the "
+						+ "old one in a change of its own."));
 	}
 
 	/** A cluster may keep a danger that it has. But the same design gave Windows 11 no TPM in earlier releases. */
 	private void refuseNewTpms() {
 		for (Finding finding : draft.design().parsed().findings()) {
-			if (finding.code() == Code.GUEST_TPM_STAYS_BEHIND && draft.allFiles().stream()
-					.anyMatch(file -> file.path().endsWith("/" + finding.args().getFirst() + ".xml")
-							&& file.before().filter(text -> !text.contains("<tpm")).isPresent())) {
+			if (finding.code() == Code.GUEST_TPM_STAYS_BEHIND && definitions
+					.getOrDefault(finding.args().getFirst() + ".xml", List.of()).stream()
+					.anyMatch(file -> file.before().isPresent() && !hasTpm(file.before()))) {
 				draft.refuse(RefusalCode.DESIGN, finding.message() + ". It has no TPM yet; to keep it so, set "
 						+ "'tpm no'.");
 			}

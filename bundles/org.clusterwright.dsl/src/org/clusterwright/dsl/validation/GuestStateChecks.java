@@ -7,12 +7,16 @@ import org.clusterwright.model.data.DataPlaces;
 import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
+import org.clusterwright.model.edit.GuestServices;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveService;
 import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.Origin;
+import org.clusterwright.model.effective.ReplicatedResource;
+import org.clusterwright.model.effective.Replication;
+import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.failure.StrandedData;
 import org.clusterwright.model.findings.Arg;
@@ -61,6 +65,23 @@ public class GuestStateChecks extends DslChecks {
 			effective(design).guests().of(design).flatMap(guest -> obstacle(guest, disk)).ifPresent(
 					why -> report(Code.GUEST_STATE_DISK, disk, Literals.GUEST_DISK__STATE, design.getName(), why));
 		}
+	}
+
+	@Check
+	public void storageAllowsMigration(GuestDisk disk) {
+		if (!disk.isState() || !(disk.eContainer() instanceof Guest design)) {
+			return;
+		}
+		EffectiveCluster cluster = effective(design);
+		Replication replication = cluster.replication();
+		List<ReplicatedResource> others = cluster.guests().of(design).stream()
+				.flatMap(guest -> guest.hardDisks().stream()).flatMap(one -> one.replica().stream()).toList();
+		boolean mayMigrate = !others.isEmpty() && others.stream().allMatch(replication::isDualPrimary)
+				&& GuestServices.vm(design).flatMap(vm -> Settings.text(vm, "migrate"))
+						.filter(how -> how.value().equals("restart")).isEmpty();
+		replication.resource(disk.getResource()).filter(store -> mayMigrate && !replication.isDualPrimary(store))
+				.ifPresent(store -> report(Code.GUEST_STATE_ONE_PRIMARY, disk, Literals.GUEST_DISK__RESOURCE,
+						store.name().value(), design.getName()));
 	}
 
 	private static Optional<String> obstacle(EffectiveGuest guest, GuestDisk design) {

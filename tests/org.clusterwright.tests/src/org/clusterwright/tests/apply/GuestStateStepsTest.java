@@ -79,6 +79,13 @@ class GuestStateStepsTest {
 	}
 
 	@Test
+	void whatAGuestLosesIsSaid() throws IOException {
+		assertHas(offline(STORED, WITHOUT).warnings().toString(), "vm1 loses its TPM", "no longer follow it");
+		assertEquals(List.of(), offline(STORED, STORED.replace("cpus 1", "cpus 2")).warnings().stream()
+				.filter(warning -> warning.contains("TPM")).toList());
+	}
+
+	@Test
 	void aGuestKeepsItsUuid() {
 		String other = STORED.replace(STORE, STORE + "  uuid 00000000-0000-0000-0000-000000000001");
 		assertRefused(() -> offline(STORED, other), "With another UUID");

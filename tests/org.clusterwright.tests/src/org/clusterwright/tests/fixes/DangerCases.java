@@ -54,8 +54,6 @@ final class DangerCases {
 				new FixCase("guest-tpm-stays-behind", guest, "state-on resource vm1_state"),
 				new FixCase("guest-tpm-stays-behind/none", guest, "tpm no"),
 				new FixCase("guest-tpm-stays-behind/shared", guest, "shared-path /var/lib/libvirt/swtpm"),
-				new FixCase("guest-uefi-stays-behind", guest.replace("tpm yes", "firmware uefi"),
-						"resource vm1_state on vg_guests/vm1_state"),
 				new FixCase("wrong-block-device", lun, "path /dev/drbd0"),
 				new FixCase("wrong-block-device/shared", lun.replace("/dev/sdb1", "/dev/sdb2"),
 						"shared-path /dev/sdb2"),

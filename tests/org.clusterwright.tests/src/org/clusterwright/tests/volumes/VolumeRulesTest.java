@@ -163,6 +163,8 @@ class VolumeRulesTest {
 				Arguments.of("install pxe }", "install pxe  option \"--tpm\" default }  stack el9", "guest-option-unused"),
 				Arguments.of("guest g1 {", "stack el9  guest g1 { defined-in /etc/guests  tpm yes", "guest-tpm-stays-behind"),
 				Arguments.of("guest g1 {", "stack el9  guest g1 { defined-in /etc/guests  firmware uefi", "guest-uefi-stays-behind"),
+				Arguments.of("on sda6", "on sda6  resource own on sdb  resource state on sdc { net { option allow-two-primaries no } } } stack el9  guest g3 { resource own  state-on resource state  bridge br0  memory 1GiB  cpus 1",
+						"guest-state-one-primary"),
 				Arguments.of("install pxe", "install pxe uuid x", "guest-uuid"),
 				Arguments.of("install pxe", "install pxe uuid 00000000-0000-0000-0000-000000000001 }\n guest g3 { bridge br0 volume v3 memory 1GiB cpus 1 uuid 00000000-0000-0000-0000-000000000001",
 						"guest-uuid-twice"),

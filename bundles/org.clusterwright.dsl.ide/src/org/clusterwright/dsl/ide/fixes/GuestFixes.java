@@ -16,6 +16,8 @@ import org.clusterwright.model.design.GuestNic;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.edit.DrbdDefaults;
+import org.clusterwright.model.edit.Insertions;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.EffectiveVolume;
@@ -57,6 +59,10 @@ final class GuestFixes {
 			of(Code.GUEST_TPM_STAYS_BEHIND, GuestFixes::addStateDisk),
 			also(Code.GUEST_TPM_STAYS_BEHIND, "none", GuestFixes::removeTpm),
 			of(Code.GUEST_UEFI_STAYS_BEHIND, GuestFixes::addStateDisk),
+			of(Code.GUEST_STATE_ONE_PRIMARY, p -> p.change(GuestDisk.class, "Add 'dual-primary' to the resource", d -> {
+				Insertions.put(d.getResource(), MAKE.createDualPrimary());
+				DrbdDefaults.decideRaces(d.getResource());
+			})),
 			value(Code.GUEST_CACHE, "none"),
 			removing(Code.GUEST_UUID, "Remove the UUID and use a derived one"),
 			of(Code.GUEST_UUID_TWICE, p -> p.change(Setting.class, "Remove the UUID and use a derived one", EcoreUtil::remove)));
