@@ -68,7 +68,7 @@ guest() {
 }
 stateful_guest() { # the end of its UUID
   uuid=00000000-0000-0000-0000-0000000000$1
-  guest
+  guest ''
   sed -i "s|</name>|&<uuid>$uuid</uuid>|" conf
   mkdir -p /etc/libvirt/guest-state.d /etc/libvirt/hooks/qemu.d /usr/local/sbin
   put "/etc/libvirt/guest-state.d/$uuid.conf" "$PWD/state"
