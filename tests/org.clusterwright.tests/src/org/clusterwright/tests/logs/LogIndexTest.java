@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -92,7 +92,7 @@ class LogIndexTest {
 	@Test
 	void listsGrowWithTheirLogs() throws Exception {
 		PipedOutputStream log = new PipedOutputStream();
-		List<LogLines> seen = new ArrayList<>();
+		List<LogLines> seen = new CopyOnWriteArrayList<>();
 		try (LogIndex index = new LogIndex(); LogView view = index.view(LogFilter.ALL.containing("y"), () -> {
 		})) {
 			index.addListener(() -> seen.add(index.lines()));
@@ -108,6 +108,7 @@ class LogIndexTest {
 			log.flush();
 			Wait.until("the later lines are read", () -> view.lines().size() == 3);
 			assertEquals("1245h76", order(index.lines()));
+			Wait.until("the listener has heard of them", () -> !seen.isEmpty() && seen.getLast().size() == 7);
 			LogLines last = seen.get(seen.size() - 1);
 			LogLines before = seen.get(seen.size() - 2);
 			assertEquals(before.size() - 1, last.common(before));
