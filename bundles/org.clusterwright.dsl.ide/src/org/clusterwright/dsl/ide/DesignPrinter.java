@@ -14,6 +14,7 @@ import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FailoverDomain;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.Pdu;
@@ -126,6 +127,7 @@ final class DesignPrinter {
 			case Switch s -> 2;
 			case Pdu p -> 2;
 			case Host h -> 2;
+			case IscsiTarget t -> 3;
 			case Disk d -> 3;
 			case RaidArray a -> 3;
 			case Drbd d -> 4;

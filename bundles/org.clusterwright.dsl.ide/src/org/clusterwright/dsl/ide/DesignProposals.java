@@ -25,6 +25,7 @@ import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.repository.VendorRepository;
 import org.clusterwright.model.stack.Stacks;
@@ -63,6 +64,9 @@ class DesignProposals extends IdeContentProposalProvider {
 	protected boolean filterKeyword(Keyword keyword, ContentAssistContext context) {
 		if (ConfigFile.of(context.getCurrentModel()).isPresent() && ConfigFile.of(block(context)).isPresent()
 				|| keyword.getValue().equals("configure") && cluster(context).filter(c -> Stacks.of(c).configurable().isEmpty()).isPresent()) {
+			return false;
+		}
+		if (keyword.getValue().equals("iscsi") && cluster(context).filter(c -> IscsiTargets.isSupported(Stacks.catalog(c))).isEmpty()) {
 			return false;
 		}
 		if (keyword.getValue().equals("repository")

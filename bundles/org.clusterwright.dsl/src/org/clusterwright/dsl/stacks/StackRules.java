@@ -40,6 +40,7 @@ import org.clusterwright.dsl.validation.pacemaker.RepositoryChecks;
 import org.clusterwright.dsl.validation.pacemaker.ResourceSafetyChecks;
 import org.clusterwright.dsl.validation.pacemaker.RetiredChecks;
 import org.clusterwright.dsl.validation.pacemaker.RuleChecks;
+import org.clusterwright.dsl.validation.pacemaker.SanChecks;
 import org.clusterwright.dsl.validation.pacemaker.SbdChecks;
 import org.clusterwright.dsl.validation.pacemaker.StonithChecks;
 import org.clusterwright.dsl.validation.pacemaker.StorageToolChecks;
@@ -84,6 +85,6 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		DrbdHandlerChecks.class, VirtInstallChecks.class, DrbdVersionChecks.class, StorageToolChecks.class,
 		GuestSystemChecks.class,
 		DrbdRaceChecks.class, LockManagerChecks.class, RawDeviceChecks.class,
-		IscsiChecks.class, GuestImageChecks.class })
+		IscsiChecks.class, SanChecks.class, GuestImageChecks.class })
 public class StackRules extends ClusterDslValidator {
 }

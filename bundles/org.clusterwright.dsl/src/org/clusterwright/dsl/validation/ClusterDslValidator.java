@@ -16,7 +16,7 @@ import org.eclipse.xtext.validation.ComposedChecks;
 		BackingVolumeChecks.class, DrbdLinkChecks.class, FirstStartChecks.class,
 		DrbdChecks.class, DrbdOptionChecks.class, DrbdSafetyChecks.class, ReplicationLinkChecks.class, VolumeChecks.class, GroupLockChecks.class, FileSystemChecks.class, GuestChecks.class, GuestStateChecks.class, UnfinishedChecks.class, ServiceChecks.class, PlacementChecks.class, ResourceOrderChecks.class,
 		ResourceChecks.class, ResourceValueChecks.class, MountChecks.class, FloatingAddressChecks.class, RawChecks.class, ShellSafetyChecks.class,
-		RoutedNetworkChecks.class, HypervisorChecks.class, IpVersionChecks.class, TimingChecks.class, SharedDiskChecks.class, ClientChecks.class,
+		RoutedNetworkChecks.class, HypervisorChecks.class, IpVersionChecks.class, TimingChecks.class, SharedDiskChecks.class, IscsiTargetChecks.class, ClientChecks.class,
 		OverrideChecks.class })
 public class ClusterDslValidator extends AbstractClusterDslValidator {
 	@Inject

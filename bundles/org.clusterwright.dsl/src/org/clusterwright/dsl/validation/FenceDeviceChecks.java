@@ -15,6 +15,7 @@ import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage;
 import org.clusterwright.model.design.FenceCall;
 import org.clusterwright.model.design.FenceDevice;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Option;
 import org.clusterwright.model.design.ResourceDefinition;
 import org.clusterwright.model.design.ServiceResource;
@@ -26,6 +27,7 @@ import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveFenceDevice;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.Parameter;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Arg;
@@ -179,7 +181,8 @@ public class FenceDeviceChecks extends DslChecks {
 
 	@Check
 	public void resourcePasswordIsASecret(Setting setting) {
-		if (isResource(setting.eContainer()) && setting.getKey() != null || CheckCommand.KEY.equals(setting.getKey())) {
+		if ((isResource(setting.eContainer()) || setting.eContainer() instanceof IscsiTarget) && setting.getKey() != null
+				|| (IscsiTargets.OF_NODE + IscsiTargets.PASSWORD).equals(setting.getKey()) || CheckCommand.KEY.equals(setting.getKey())) {
 			literal(setting, setting.getKey(), setting.getValues());
 		}
 	}

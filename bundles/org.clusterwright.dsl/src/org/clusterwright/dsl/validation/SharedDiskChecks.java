@@ -67,9 +67,9 @@ public class SharedDiskChecks extends DslChecks {
 	@Check
 	public void noWwidIsForgotten(Cluster cluster) {
 		List<PlannedDisk> disks = effective(cluster).partitions().common().disks().stream().filter(d -> d.isMultipath() && d.shared().value()).toList();
-		if (disks.stream().anyMatch(d -> d.wwid().isPresent())) {
-			disks.stream().filter(d -> d.wwid().isEmpty()).forEach(d -> report(Code.WWID_MISSING, d.design(), Literals.NAMED__NAME, d.device()));
-		}
+		boolean hasAny = disks.stream().anyMatch(d -> d.wwid().isPresent());
+		disks.stream().filter(d -> d.wwid().isEmpty() && (hasAny || effective(cluster).iscsi().of(d).isPresent()))
+				.forEach(d -> report(Code.WWID_MISSING, d.design(), Literals.NAMED__NAME, d.device()));
 	}
 
 	private static Optional<String> complaint(EffectiveCluster cluster, PlannedDisk disk, String wwid, Map<String, PlannedDisk> seen) {

@@ -48,6 +48,7 @@ public final class Wording {
 	public static String kind(EClass type) {
 		return switch (type.getName()) {
 			case "Bmc" -> "BMC";
+			case "IscsiTarget" -> "iSCSI target";
 			case "Nic" -> "NIC";
 			case "Pdu" -> "PDU";
 			case "Psu" -> "PSU";

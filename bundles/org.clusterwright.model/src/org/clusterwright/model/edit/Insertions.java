@@ -18,6 +18,7 @@ import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
 import org.clusterwright.model.design.Node;
@@ -43,7 +44,7 @@ import org.eclipse.emf.ecore.EObject;
 public final class Insertions {
 	/** What a block says first, from parameters to raw text. A kind that is not listed, of which a block has one or two others at most, comes last but for raw text. */
 	private static final List<Class<? extends Statement>> ORDER = List.of(Setting.class, DualPrimary.class, Option.class, Section.class, Network.class, Bonds.class, Switch.class, Pdu.class, Host.class, FenceDevice.class,
-			Bmc.class, Psu.class, Nic.class, NodeAddress.class, FenceMethod.class, Unfence.class, Node.class, HardwareRaid.class, Disk.class, RaidArray.class, Drbd.class, VolumeGroup.class, GuestDisk.class, Guest.class,
+			Bmc.class, Psu.class, Nic.class, NodeAddress.class, FenceMethod.class, Unfence.class, Node.class, HardwareRaid.class, IscsiTarget.class, Disk.class, RaidArray.class, Drbd.class, VolumeGroup.class, GuestDisk.class, Guest.class,
 			FailoverDomain.class, ResourceDefinition.class, Service.class, VmService.class, ResourceStatement.class, ConstraintStatement.class, CibClause.class);
 
 	private Insertions() {

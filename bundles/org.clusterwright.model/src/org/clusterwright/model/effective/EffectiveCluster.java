@@ -191,6 +191,14 @@ public final class EffectiveCluster {
 		return theme(Partitions.class, () -> new Partitions(this));
 	}
 
+	public IscsiTargets iscsi() {
+		return theme(IscsiTargets.class, () -> new IscsiTargets(this));
+	}
+
+	public ReservationSetup reservations() {
+		return theme(ReservationSetup.class, () -> stack.reservations(this));
+	}
+
 	public Replication replication() {
 		return theme(Replication.class, () -> new Replication(this));
 	}

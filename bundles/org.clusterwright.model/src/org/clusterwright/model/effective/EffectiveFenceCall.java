@@ -39,6 +39,11 @@ public record EffectiveFenceCall(FenceCall design, EffectiveNode victim, Optiona
 		return goesThrough("sbd");
 	}
 
+	/** Whether it takes away the node's disks, and leaves the node running. */
+	public boolean cutsStorage() {
+		return device.isPresent() && AgentNeeds.facts(device.get().agent().value(), "effect").contains("storage");
+	}
+
 	/** See {@link AgentNeeds#fencesThrough}. */
 	public boolean goesThrough(String way) {
 		return device.isPresent() && AgentNeeds.fencesThrough(device.get().agent().value(), way);

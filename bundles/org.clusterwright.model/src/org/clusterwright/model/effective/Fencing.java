@@ -156,6 +156,9 @@ public final class Fencing {
 		if ("fence_sbd".equals(device.getAgent()) && Parameter.find(all, "devices").isEmpty()) {
 			sbdDisks(device).ifPresent(disks -> all.add(new Parameter("devices", Optional.of(ValueType.TEXT), disks)));
 		}
+		if (AgentNeeds.fencesThrough(String.valueOf(device.getAgent()), "keys") && Parameter.find(all, "devices").isEmpty()) {
+			FencedDisks.of(cluster, device).ifPresent(disks -> all.add(new Parameter("devices", Optional.of(ValueType.TEXT), disks)));
+		}
 		all.sort(Comparator.comparingInt(p -> first.contains(words.current(p.key())) ? first.indexOf(words.current(p.key())) : first.size()));
 		return all;
 	}
@@ -192,7 +195,19 @@ public final class Fencing {
 	private EffectiveFenceCall call(FenceCall call, EffectiveNode node) {
 		List<Parameter> parameters = call.getParameters().stream().filter(s -> s.getKey() != null && !s.getValues().isEmpty())
 				.map(s -> Parameter.of(s, type(call.getDevice(), s.getKey()))).toList();
-		return new EffectiveFenceCall(call, node, device(call.getDevice(), node), parameters, words);
+		EffectiveFenceCall written = new EffectiveFenceCall(call, node, device(call.getDevice(), node), parameters, words);
+		if (!lacksKey(written)) {
+			return written;
+		}
+		Parameter key = new Parameter("key", Optional.of(ValueType.TEXT),
+				Effective.derived(Long.toHexString(node.id().value()), call, "the node's ID", node.id().origin()));
+		return new EffectiveFenceCall(call, node, written.device(), Stream.concat(parameters.stream(), Stream.of(key)).toList(), words);
+	}
+
+	/** Only where the multipath configuration gets the same key. */
+	private boolean lacksKey(EffectiveFenceCall call) {
+		return call.device().filter(device -> AgentNeeds.facts(device.agent().value(), "key").contains("plug")).isPresent()
+				&& FencedDisks.areDerived(cluster) && Stream.of("key", "plug", "pcmk_host_map").allMatch(name -> call.parameter(name).isEmpty());
 	}
 
 	private ValueType type(FenceDevice device, String key) {

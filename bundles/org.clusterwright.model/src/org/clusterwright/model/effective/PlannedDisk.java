@@ -34,8 +34,9 @@ public record PlannedDisk(Named design, String name, String infix, Optional<Effe
 	/** Whether all nodes see this very disk, as on a SAN, instead of each having one like it. */
 	public Effective<Boolean> shared() {
 		boolean system = partitions.stream().anyMatch(InstalledSystem::isDirect);
-		return Settings.flag((Block) design, "shared").orElseGet(() -> isMultipath() && design.eContainer() instanceof Cluster && !system
-				? Effective.derived(true, design, "a multipath disk is on a SAN")
+		boolean isOnTarget = design instanceof Disk disk && disk.getTarget() != null;
+		return Settings.flag((Block) design, "shared").orElseGet(() -> (isMultipath() || isOnTarget) && design.eContainer() instanceof Cluster && !system
+				? Effective.derived(true, design, isOnTarget ? "all nodes log in to its target" : "a multipath disk is on a SAN")
 				: Effective.byDefault(false, design, "each node has its own disks"));
 	}
 

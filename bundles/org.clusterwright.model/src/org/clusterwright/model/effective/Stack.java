@@ -130,6 +130,10 @@ public interface Stack {
 		return Optional.empty();
 	}
 
+	default ReservationSetup reservations(EffectiveCluster cluster) {
+		return ReservationSetup.NONE;
+	}
+
 	/** The systems that a guest may have; empty where the catalog has a fixed list. */
 	default Optional<GuestSystems> guestSystems() {
 		return Optional.empty();

@@ -52,6 +52,7 @@ final class Attempt {
 	private long waited;
 	private Optional<EffectiveFenceCall> delayed = Optional.empty();
 	private boolean isByWatchdog;
+	private final List<EffectiveFenceCall> hitting = new ArrayList<>();
 
 	Attempt(EffectiveCluster cluster, Rack rack, List<EffectiveNode> partition, EffectiveNode victim, long start) {
 		this.cluster = cluster;
@@ -122,6 +123,11 @@ final class Attempt {
 
 	boolean isByWatchdog() {
 		return isByWatchdog;
+	}
+
+	/** The calls that have hit, if all of them only take away disks. */
+	List<EffectiveFenceCall> byStorage() {
+		return !hits.isEmpty() && !isByWatchdog && hitting.stream().allMatch(EffectiveFenceCall::cutsStorage) ? hitting : List.of();
 	}
 
 	Fence fence() {
@@ -217,6 +223,7 @@ final class Attempt {
 			Stream<EffectiveNode> dark = path.supplies().stream().flatMap(s -> Wiring.of(cluster).owner(s).stream())
 					.filter(n -> Wiring.of(cluster).feeds(n).stream().allMatch(s -> off.contains(s) || !rack.feeds(s)));
 			Stream.concat(path.node().stream(), dark).filter(rack::isPowered).forEach(n -> hits.putIfAbsent(n, now + LOGIN));
+			hitting.add(path.call());
 			Optional<EffectiveNode> sharer = SharedTargets.of(cluster).otherUser(path.call());
 			if (sharer.isPresent()) {
 				unknowns.add("The fence calls for " + victim.name().value() + " and " + sharer.get().name().value()
@@ -248,7 +255,7 @@ final class Attempt {
 		return switch (fence().result()) {
 			case WRONG_NODE -> "Fencing " + name + " by " + method + (hits.containsKey(victim) ? " also" : "") + " switches off " + Phrases.nodes(others);
 			case NOT_OFF -> "Fencing " + name + " by " + method + " reports success, but " + name + " never loses power";
-			default -> by.name().value() + " has fenced " + name + " by " + method;
+			default -> by.name().value() + " has fenced " + name + " by " + method + (byStorage().isEmpty() ? "" : ", which takes away its shared disks");
 		};
 	}
 

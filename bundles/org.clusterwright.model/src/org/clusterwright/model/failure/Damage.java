@@ -14,6 +14,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceMethod;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.Span;
 import org.clusterwright.model.effective.Votes;
 import org.clusterwright.model.failure.Step.Topic;
@@ -51,12 +52,25 @@ final class Damage {
 			rack.disks().degraded(node).stream().filter(d -> rack.isRunning(node))
 					.forEach(d -> timeline.weaken(0, Topic.STORAGE, "RAID " + d + " of " + node.name().value() + " runs degraded", node.design()));
 		}
+		cluster.iscsi().all().forEach(target -> paths(rack, target));
+		tell(n -> rack.isPowered(n) && !rack.has(Part.Kind.NODE, n.design()) && rack.isResetForSilence(n), nodes -> timeline.add(0, Topic.STORAGE,
+				Phrases.nodes(nodes) + Phrases.verb(nodes, "is", "are") + " reset by the watchdog after " + cluster.reservations().silenceSeconds(cluster.iscsi()).orElseThrow()
+						+ " s without the shared disks; all that follows is that much later", nodes.getFirst().design()));
 		Map<String, List<EffectiveBond>> standby = new LinkedHashMap<>();
 		cluster.networks().all().forEach(n -> links(rack, n, standby));
 		standby.forEach((nodes, bonds) -> timeline.weaken(0, Topic.NETWORK, Phrases.listed(bonds.stream().map(b -> b.name().value())) + " of " + nodes
 				+ Phrases.verb(bonds.stream().distinct().toList(), "loses", "lose") + " a standby link", bonds.getFirst().block()));
 		wiring.switches().stream().filter(s -> !rack.isUp(s)).forEach(s -> Hazards.earlyBonds(cluster, s).forEach(bond -> timeline.unknown("When " + s.getName() + " comes back, "
 				+ bond.name().value() + " returns to it while it is still booting (updelay is shorter than boot-time), and may lose its network.")));
+	}
+
+	private void paths(Rack rack, EffectiveTarget target) {
+		Predicate<EffectiveNode> hit = n -> rack.isPowered(n) && !rack.has(Part.Kind.NODE, n.design()) && rack.paths(n, target) < healthy.paths(n, target);
+		Span pause = new Span(target.pathSeconds() * 1000, "the ping of " + target.name() + " twice, and multipath's 5 s", Optional.of(target.design()));
+		tell(hit.and(n -> rack.paths(n, target) > 0), nodes -> timeline.weaken(pause.millis(), Topic.STORAGE, Phrases.nodes(nodes)
+				+ Phrases.verb(nodes, "goes", "go") + " on without a path to " + target.name() + ", after a pause in I/O", target.design(), pause));
+		tell(hit.and(n -> rack.paths(n, target) == 0), nodes -> timeline.weaken(0, Topic.STORAGE, Phrases.nodes(nodes) + Phrases.verb(nodes, "has", "have")
+				+ " no path to " + target.name() + ": I/O waits, and fails after up to " + target.outageSeconds() + " s", target.design()));
 	}
 
 	/** Adds the bonds that only lose a standby link to {@code standby}, by the names of their nodes. */

@@ -2,15 +2,19 @@ package org.clusterwright.model.failure;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.HardwareRaid;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.Partitions;
 import org.clusterwright.model.effective.PlannedArray;
 import org.clusterwright.model.effective.PlannedDisk;
@@ -24,9 +28,12 @@ final class Disks {
 	private final EffectiveCluster cluster;
 	private final List<Part> failed;
 	private final boolean worstCase;
+	private final BiPredicate<EffectiveNode, EffectiveTarget> isUnreached;
+	private final Map<EffectiveNode, List<EffectiveTarget>> lostTargets = new IdentityHashMap<>();
 
 	/** In the worst case, the failed drives of a RAID 10, 50 or 60 are in the same set. */
-	Disks(EffectiveCluster cluster, Collection<Part> failed, boolean worstCase) {
+	Disks(EffectiveCluster cluster, Collection<Part> failed, boolean worstCase, BiPredicate<EffectiveNode, EffectiveTarget> isUnreached) {
+		this.isUnreached = isUnreached;
 		this.cluster = cluster;
 		this.failed = failed.stream().filter(p -> p.kind() == Kind.DISK || p.kind() == Kind.RAID_MEMBER).toList();
 		this.worstCase = worstCase;
@@ -51,8 +58,18 @@ final class Disks {
 		return failed;
 	}
 
+	boolean isAnyHit() {
+		return !failed.isEmpty() || !cluster.iscsi().all().isEmpty() && cluster.nodes().stream().anyMatch(this::isHit);
+	}
+
+	/** The iSCSI targets to which a node has no path. */
+	List<EffectiveTarget> lostTargets(EffectiveNode node) {
+		return cluster.iscsi().all().isEmpty() ? List.of() : lostTargets.computeIfAbsent(node,
+				_ -> cluster.iscsi().all().stream().filter(target -> !target.portals().isEmpty() && isUnreached.test(node, target)).toList());
+	}
+
 	boolean isHit(EffectiveNode node) {
-		return !failed.isEmpty() && failed.stream().anyMatch(p -> p.node().orElse(node) == node);
+		return !failed.isEmpty() && failed.stream().anyMatch(p -> p.node().orElse(node) == node) || !lostTargets(node).isEmpty();
 	}
 
 	/** Whether a node has lost a partition, array or logical volume. What is on DRBD is not lost with one copy. */
@@ -102,7 +119,8 @@ final class Disks {
 	}
 
 	private boolean isLost(EffectiveNode node, PlannedDisk disk) {
-		return count(Kind.DISK, node, disk) > 0 || raid(disk).filter(r -> count(Kind.RAID_MEMBER, node, disk) > tolerated(r.getLevel(), drives(r))).isPresent();
+		return count(Kind.DISK, node, disk) > 0 || cluster.iscsi().of(disk).filter(target -> lostTargets(node).stream().anyMatch(lost -> lost == target)).isPresent()
+				|| raid(disk).filter(r -> count(Kind.RAID_MEMBER, node, disk) > tolerated(r.getLevel(), drives(r))).isPresent();
 	}
 
 	private long count(Kind kind, EffectiveNode node, PlannedDisk disk) {

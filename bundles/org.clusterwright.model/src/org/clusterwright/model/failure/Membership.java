@@ -279,6 +279,7 @@ final class Membership {
 			}
 		}
 		doomed.forEach((node, at) -> lastLoss = rack.isRunning(node) ? Math.max(lastLoss, at + Attempt.POWER_OFF) : lastLoss);
+		done.forEach(new StorageFencing(cluster, rack, workloads, timeline, acting())::tell);
 		List<List<EffectiveNode>> before = partitions;
 		rack = rack.and(doomed.keySet().stream().flatMap(n -> Parts.of(cluster).of(Part.Kind.NODE, n.design()).stream()).toList());
 		// Nobody notices the end of a partition that they had already lost.
@@ -302,16 +303,17 @@ final class Membership {
 		long dead = winner.shot() + Attempt.POWER_OFF;
 		loser.steps.stream().limit(loser.steps.size() - 1).filter(s -> s.atMillis() <= dead).forEach(timeline::add);
 		String names = Phrases.nodes(loser.partition);
+		String what = winner.byStorage().isEmpty() ? "power" : "the shared disks";
 		if (loser.hits.isEmpty()) {
-			timeline.add(dead, Topic.FENCING, names + " loses power; it could not have fenced " + loser.victim.name().value(), loser.victim.design());
+			timeline.add(dead, Topic.FENCING, names + " loses " + what + "; it could not have fenced " + loser.victim.name().value(), loser.victim.design());
 		} else if (loser.shot() - winner.shot() < RACE_WINDOW + winner.chance()) {
 			race.addAll(winner.partition);
 			race.addAll(loser.partition);
-			String risk = winner.chance() + loser.chance() > 0 ? "A random delay decides who survives" : "Either may lose power, or both";
+			String risk = winner.chance() + loser.chance() > 0 ? "A random delay decides who survives" : "Either may lose " + what + ", or both";
 			timeline.add(winner.shot(), Topic.FENCING, Phrases.nodes(cluster.nodes().stream().filter(race::contains).toList()) + " fence each other. " + risk + "; from here on, "
 					+ Phrases.nodes(winner.partition) + " is assumed to win", loser.victim.design());
 		} else {
-			timeline.add(dead, Topic.FENCING, names + " loses power " + Phrases.seconds(loser.shot() - dead) + " before it would have fenced " + loser.victim.name().value(),
+			timeline.add(dead, Topic.FENCING, names + " loses " + what + " " + Phrases.seconds(loser.shot() - dead) + " before it would have fenced " + loser.victim.name().value(),
 					loser.victim.design());
 		}
 	}

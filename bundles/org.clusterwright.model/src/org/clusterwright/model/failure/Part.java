@@ -39,6 +39,10 @@ public record Part(Kind kind, String name, Optional<EffectiveNode> node, EObject
 		DISK("%s fails"),
 		/** One drive behind a RAID controller. */
 		RAID_MEMBER("%s fails"),
+		/** All of its LUNs go with it. */
+		ISCSI_TARGET("%s fails"),
+		/** One address of an iSCSI target, and so one path of every node. */
+		PORTAL("%s fails"),
 		QUORUM_DEVICE("%s fails"),
 		/** A machine that runs Pacemaker Remote. {@code title} is its name. */
 		REMOTE_NODE("the remote node %s hangs");

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.cib.CibStatements;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.HardwareRaid;
@@ -21,6 +22,7 @@ import org.clusterwright.model.design.SwitchPort;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.StandIn;
@@ -52,6 +54,7 @@ public final class Parts {
 		cluster.networks().all().forEach(n -> add(Kind.NETWORK, n.name().value(), n.design(), "the network " + n.name().value()));
 		Votes.of(cluster).device().ifPresent(d -> add(Kind.QUORUM_DEVICE, "quorum-device", d.design(), "the quorum device"));
 		cluster.partitions().common().disks().stream().filter(d -> d.shared().value()).forEach(d -> addDisk(Optional.empty(), d));
+		cluster.iscsi().all().forEach(this::addTarget);
 		cluster.nodes().forEach(this::addNode);
 		if (CibStatements.isWritten(cluster.design())) {
 			Stacks.resources(cluster).stream().flatMap(graph -> graph.implied().nodes().stream())
@@ -108,6 +111,13 @@ public final class Parts {
 	/** A node's connection to a network. */
 	public Optional<Part> network(EffectiveNode node, EffectiveNetwork network) {
 		return at(network.design()).stream().filter(p -> p.node().orElse(null) == node).findFirst();
+	}
+
+	/** The portals follow the target in {@link #at}, in their order. */
+	private void addTarget(EffectiveTarget target) {
+		add(Kind.ISCSI_TARGET, target.name(), target.design(), "the iSCSI target " + target.name());
+		target.portals().forEach(portal -> add(Kind.PORTAL, target.name() + "/" + portal.value(), target.design(),
+				"the portal " + portal.value() + " of " + target.name()));
 	}
 
 	private void addPdu(Pdu pdu) {

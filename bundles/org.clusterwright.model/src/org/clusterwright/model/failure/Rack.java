@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.clusterwright.model.design.Bmc;
@@ -24,6 +25,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.Hypervisors;
 import org.clusterwright.model.effective.SbdSetup;
 import org.clusterwright.model.effective.Settings;
@@ -53,7 +55,7 @@ public final class Rack {
 		this.wiring = Wiring.of(cluster);
 		this.failed = Collections.unmodifiableSet(new LinkedHashSet<>(failed));
 		this.worstCase = worstCase;
-		this.disks = new Disks(cluster, this.failed, worstCase);
+		this.disks = new Disks(cluster, this.failed, worstCase, (node, target) -> paths(node, target) == 0);
 		for (Part part : failed) {
 			switch (part.kind()) {
 				case STACK -> wiring.stack((Switch) part.design()).forEach(s -> add(Kind.SWITCH, s));
@@ -108,7 +110,30 @@ public final class Rack {
 
 	/** Whether it has power, a working kernel and its system disk. */
 	public boolean isRunning(EffectiveNode node) {
-		return running.computeIfAbsent(node, n -> isPowered(n) && !has(Kind.NODE, n.design()) && !disks.isSystemLost(n));
+		return running.computeIfAbsent(node, n -> isPowered(n) && !has(Kind.NODE, n.design()) && !disks.isSystemLost(n) && !isResetForSilence(n));
+	}
+
+	/** Whether its watchdog resets it, because none of the disks with its reservation key answers. */
+	boolean isResetForSilence(EffectiveNode node) {
+		return !cluster.iscsi().all().isEmpty() && disks.isHit(node) && cluster.reservations().silenceSeconds(cluster.iscsi()).isPresent()
+				&& cluster.reservations().disks().stream().allMatch(disk -> disks.isLost(node, disk));
+	}
+
+	/** How many portals of a target a node reaches, whatever the state of the node itself. */
+	long paths(EffectiveNode node, EffectiveTarget target) {
+		if (has(Kind.ISCSI_TARGET, target.design())) {
+			return 0;
+		}
+		List<Part> parts = Parts.of(cluster).at(target.design());
+		return IntStream.range(0, target.portals().size()).filter(i -> !failed.contains(parts.get(i + 1)))
+				.mapToObj(i -> wiring.towards(Optional.of(target.portals().get(i).value().address())))
+				.filter(network -> network.map(n -> isAttached(node, n)).orElse(!isSuspect(Kind.SWITCH))).count();
+	}
+
+	/** Whether a call cannot remove a key, which it must do on every disk. */
+	boolean lacksReservedDisks(EffectiveNode from, EffectiveFenceCall call) {
+		return call.goesThrough("keys") && call.parameter("devices").stream().flatMap(list -> Stream.of(list.value().value().strip().split("[,\\s]+")))
+				.anyMatch(disk -> disks.isLost(from, disk));
 	}
 
 	public boolean isUp(Switch networkSwitch) {

@@ -8,9 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 
 /**
  * Remembers how bad each state of the cluster is for the services. Most pairs of failures end in a state that an
@@ -60,6 +62,11 @@ final class Recoveries {
 			flags.set(next++, membership.isWrittenOff(node));
 			for (EffectiveNetwork network : networks) {
 				flags.set(next++, rack.isRunning(node) && rack.isAttached(node, network));
+			}
+		}
+		for (EffectiveTarget target : cluster.iscsi().all()) {
+			for (EffectiveNode node : cluster.nodes()) {
+				flags.set(next++, rack.paths(node, target) == 0);
 			}
 		}
 		for (EffectiveNode remote : membership.lostRemotes()) {

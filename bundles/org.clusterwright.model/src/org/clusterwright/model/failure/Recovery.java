@@ -72,7 +72,7 @@ final class Recovery {
 		// The connection to a remote node that has failed is not missed.
 		membership.lostRemotes().forEach(remote -> fates.removeIf(fate -> fate.name().equals(remote.name().value())));
 		transition.ifPresent(known -> fates.addAll(known.clones(membership.now())));
-		if (!rack.disks().failed().isEmpty() && fates.stream().noneMatch(fate -> fate.kind() == Kind.DOWN)) {
+		if (rack.disks().isAnyHit() && fates.stream().noneMatch(fate -> fate.kind() == Kind.DOWN)) {
 			workloads.otherClones().stream().filter(this::hasLostItsDisk).forEach(clone -> fates.add(new Fate(
 					ConfiguredLoads.standIn(cluster, clone), Kind.DOWN, Optional.empty(), List.of(), 0,
 					"its disk is lost")));
@@ -94,7 +94,7 @@ final class Recovery {
 	/** Whether {@link #obstacle} can find anything that the CIB does not know. It is too slow to ask needlessly. */
 	private boolean isExposed(Load load) {
 		return load.localData() || !load.replicas().isEmpty() || !load.mounts().isEmpty()
-				|| !rack.disks().failed().isEmpty();
+				|| rack.disks().isAnyHit();
 	}
 
 	/** Of a service that did not run before. */

@@ -11,9 +11,12 @@ import org.clusterwright.model.catalog.Catalog;
 import org.clusterwright.model.catalog.SettingSpec;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Setting;
 import org.clusterwright.model.design.TextValue;
+import org.clusterwright.model.edit.Parameters;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
@@ -34,6 +37,9 @@ final class ParameterFixes {
 			of(Code.ONE_VALUE_ONLY, p -> p.at(Setting.class).stream().flatMap(s -> p.change(s, "Keep only '" + Settings.text(s.getValues().get(0)) + "'",
 					x -> x.getValues().subList(1, x.getValues().size()).clear()))),
 			of(Code.GUEST_SYSTEM_UNKNOWN, ParameterFixes::system),
+			of(Code.ISCSI_TIMEOUT, p -> p.values("ping").stream().flatMap(ping -> p.change(IscsiTarget.class, "Set 'ping " + ping + "'",
+					target -> Parameters.set(target, IscsiTargets.PING, ping)))),
+			FixRule.removing(Code.RESERVATION_NO_WATCHDOG, "Use the watchdog"),
 			of(Code.BAD_VALUE, ParameterFixes::value),
 			also(Code.BAD_VALUE, "default", ParameterFixes::byDefault));
 

@@ -80,7 +80,7 @@ public class TimeoutChecks extends ResultChecks {
 	}
 
 	/** Empty if it cannot be read. */
-	private static Optional<Long> given(ResourceGraph graph, CibResource primitive, ConfigElement operation) {
+	static Optional<Long> given(ResourceGraph graph, CibResource primitive, ConfigElement operation) {
 		return operation.value("timeout").or(() -> Optional
 				.ofNullable(graph.operationDefaults(primitive.agent(), operation).get("timeout")).map(Effective::value))
 				.map(CibValues::millis).orElse(Optional.of(DEFAULT_MILLIS));

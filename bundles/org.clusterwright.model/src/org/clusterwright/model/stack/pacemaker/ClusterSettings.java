@@ -22,12 +22,13 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.catalog.Unimported;
 import org.clusterwright.model.catalog.ValueType;
 import org.clusterwright.model.cib.CibOwnership;
+import org.clusterwright.model.effective.ReservationSetup;
 import org.clusterwright.model.guesses.ImportGuess;
 
 /** Parameters of corosync, dlm and Pacemaker as a whole. A key is the native name, with hyphens. */
 final class ClusterSettings {
 	static final List<String> SECTIONS = List.of("totem", "votequorum", "qdevice", "pacemaker", "resource-defaults", "op-defaults", "logging", "dlm", "alerts",
-			SbdSettings.SECTION);
+			SbdSettings.SECTION, ReservationSetup.SECTION);
 
 	private static final ValueType MILLIS = millis(1, 86_400_000);
 	private static final ValueType SECONDS = seconds(0, 86_400);

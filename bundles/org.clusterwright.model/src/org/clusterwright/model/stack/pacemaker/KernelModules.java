@@ -63,6 +63,9 @@ public final class KernelModules {
 		if (cluster.bootServices().needsMultipath()) {
 			modules.add("dm_multipath");
 		}
+		if (!cluster.iscsi().all().isEmpty()) {
+			modules.add("iscsi_tcp");
+		}
 		cluster.interfaces().of(node).forEach(device -> modules.add(switch (device.kind()) {
 			case BOND -> "bonding";
 			case VLAN -> "8021q";

@@ -22,6 +22,7 @@ import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.constraints.Role;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.LogicalVolume;
+import org.clusterwright.model.design.Node;
 import org.clusterwright.model.effective.AddressOwners;
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.BootServices;
@@ -39,6 +40,7 @@ import org.clusterwright.model.effective.Failover;
 import org.clusterwright.model.effective.Firewall;
 import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.HiddenValue;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.KeyFile;
 import org.clusterwright.model.effective.LvmConfiguration;
 import org.clusterwright.model.effective.NetworkDialect;
@@ -46,6 +48,7 @@ import org.clusterwright.model.effective.NodeFiles;
 import org.clusterwright.model.effective.Packaging;
 import org.clusterwright.model.effective.Quorum;
 import org.clusterwright.model.effective.RequiredPackage;
+import org.clusterwright.model.effective.ReservationSetup;
 import org.clusterwright.model.effective.SbdSetup;
 import org.clusterwright.model.effective.ServiceAddresses;
 import org.clusterwright.model.effective.Stack;
@@ -264,11 +267,18 @@ public final class PacemakerStack implements Stack {
 			case GuestStates.TPM -> owner instanceof Guest guest
 					? cluster.guests().of(guest).map(one -> GuestStates.tpm(one).map(has -> has ? "yes" : "no"))
 					: Optional.empty();
+			case IscsiTargets.INITIATOR -> owner instanceof Node node && !cluster.iscsi().all().isEmpty()
+					? cluster.node(node).map(cluster.iscsi()::initiator) : Optional.empty();
 			case "stonith-timeout" -> Optional.ofNullable(SbdSettings.properties(cluster).get(key));
 			case "mount-options" -> owner instanceof LogicalVolume volume && volume.getGfs2() != null
 					? Optional.of(Effective.byDefault(StorageResources.GFS2_OPTIONS, owner, "gfs2(5)")) : Optional.empty();
 			default -> Optional.empty();
 		};
+	}
+
+	@Override
+	public ReservationSetup reservations(EffectiveCluster cluster) {
+		return Reservations.of(cluster);
 	}
 
 	@Override

@@ -124,6 +124,12 @@ final class Packages {
 		if (cluster.bootServices().needsMultipath()) {
 			add("multipath disks", BASE, "device-mapper-multipath", "multipath-tools");
 		}
+		if (!cluster.iscsi().all().isEmpty()) {
+			add("iSCSI disks", BASE, "iscsi-initiator-utils", "open-iscsi");
+		}
+		if (!cluster.reservations().registrations().isEmpty()) {
+			add("reading reservations", BASE, "sg3_utils", "sg3-utils");
+		}
 		cluster.replication().design().ifPresent(d -> drbd(Settings.text(d, "version").map(v -> v.value().equals("9")).orElse(distribution.drbd() == DrbdDialect.V9)));
 		if (!cluster.volumes().groups().isEmpty() || !cluster.volumes().undeclared().isEmpty()
 				|| Locking.runs(cluster, "ocf:heartbeat:LVM-activate")) {

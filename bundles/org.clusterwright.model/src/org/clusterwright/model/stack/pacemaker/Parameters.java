@@ -18,7 +18,7 @@ final class Parameters {
 	static Catalog catalog(Distribution distribution) {
 		return new Catalog(
 				Stream.of(Stream.of(ClusterSettings.blocks(distribution), ServiceSettings.BLOCKS,
-						ExternalNetworkSettings.BLOCKS, RepositorySettings.blocks(distribution)),
+						ExternalNetworkSettings.BLOCKS, SharedDiskSettings.BLOCKS, RepositorySettings.blocks(distribution)),
 						SystemSettings.settings(distribution),
 						StorageTheme.settings(distribution)).flatMap(s -> s),
 				Stream.of(ClusterSettings.SECTIONS, SystemSettings.SECTIONS, StorageTheme.SECTIONS).flatMap(List::stream).toList(),

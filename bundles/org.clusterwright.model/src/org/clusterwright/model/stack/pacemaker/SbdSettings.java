@@ -21,6 +21,7 @@ import org.clusterwright.model.design.Section;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Span;
@@ -131,6 +132,12 @@ public final class SbdSettings {
 				.orElse(disk.startsWith("/dev/mapper/") || disk.contains("-mpath-")));
 	}
 
+	/** The longest that a silent iSCSI path holds up one of its disks; 0 if none is on iSCSI. */
+	public long pathSeconds() {
+		return disks().stream().flatMap(disk -> cluster.iscsi().under(disk).stream())
+				.mapToLong(EffectiveTarget::pathSeconds).max().orElse(0);
+	}
+
 	/** Whether the nodes keep what each has. */
 	public boolean differs(SbdVariable variable) {
 		return section.stream().flatMap(own -> Settings.list(own, "differs").stream())
@@ -196,8 +203,8 @@ public final class SbdSettings {
 			return Sbd.syncSeconds(cluster).map(sync -> because(sync + Sbd.DEFAULT_WATCHDOG_SECONDS,
 					"SBD distrusts quorum unless its timeout covers the quorum device's sync timeout"));
 		} else if (variable == SbdVariable.SBD_WATCHDOG_TIMEOUT && section.isPresent() && addsDefaults) {
-			return Optional.of(because(MULTIPATH_TIMEOUT, "it must outlast the failure of a path"))
-					.filter(_ -> isOnMultipath());
+			return Optional.of(because(Math.max(MULTIPATH_TIMEOUT, 2 * pathSeconds()),
+					"it must outlast the failure of a path")).filter(_ -> isOnMultipath() || pathSeconds() > 0);
 		} else if (variable == SbdVariable.SBD_DELAY_START && hasDisks() && addsDefaults
 				&& (cluster.nodes().stream().anyMatch(cluster.hypervisors()::isVirtual)
 						|| section.isPresent() && msgwait().value() >= QUICK_BOOT)
