@@ -54,6 +54,10 @@ import org.clusterwright.formats.partitions.MultipathDisks;
 import org.clusterwright.formats.partitions.PartitionSteps;
 import org.clusterwright.formats.partitions.PartitionTables;
 import org.clusterwright.formats.partitions.RaidArrays;
+import org.clusterwright.formats.san.IscsiFiles;
+import org.clusterwright.formats.san.IscsiImport;
+import org.clusterwright.formats.san.ReservationFiles;
+import org.clusterwright.formats.san.WatchdogImport;
 import org.clusterwright.formats.services.DatabaseFiles;
 import org.clusterwright.formats.services.KeySteps;
 import org.clusterwright.formats.services.NfsConf;
@@ -137,7 +141,8 @@ public final class NativeFormats {
 				firewall, new NfsConf(), new CorosyncConf(), new Cib(), new AgentMetadata(),
 				new InstallSources(), new GuestStateFiles(), new LibvirtDomains(), new HostnameFile(), new Hosts(), network, new LinkFiles(), new RawSysctl(),
 				new DrbdConf(), new RaidArrays(), new MultipathDisks(), new PartitionTables(), new VolumeGroups(), new Fstab(), new LvmConf(), new DlmConf(),
-				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute(), new SbdFile()));
+				TimeZoneStep.SYSTEMD, new EnabledUnits(), new LinkAddresses(network), new SshRoute(), new SbdFile(),
+				new IscsiImport(), new WatchdogImport()));
 	}
 
 	/** Netplan names the NICs itself. */
@@ -195,6 +200,8 @@ public final class NativeFormats {
 		formats.add(new PafSteps());
 		formats.add(new FencePeerWrapper());
 		formats.add(new GuestStateFiles());
+		formats.add(new IscsiFiles());
+		formats.add(new ReservationFiles());
 		formats.add(TimeZoneStep.SYSTEMD);
 		formats.add(new RepositoryFiles());
 		formats.add(new BuildScripts());
