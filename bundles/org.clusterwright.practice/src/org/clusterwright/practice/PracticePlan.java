@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.bundle.export.Manuals;
 import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.core.output.plan.Plan;
@@ -213,7 +214,8 @@ public final class PracticePlan {
 
 	/** Disks are not simulated. */
 	public static boolean canFail(Part part) {
-		return part.kind() != Part.Kind.DISK && part.kind() != Part.Kind.RAID_MEMBER;
+		return !Set.of(Part.Kind.DISK, Part.Kind.RAID_MEMBER, Part.Kind.ISCSI_TARGET, Part.Kind.PORTAL)
+				.contains(part.kind());
 	}
 
 	/** The design's. */

@@ -39,7 +39,10 @@ public record TrialRestart(PredictedCluster forecast, String name) {
 		List<StonithDevice> devices = new FenceUsers(forecast.cib().graph()).ways(forecast.draft().uname(name)).stream()
 				.findFirst().orElse(List.of());
 		for (StonithDevice device : devices) {
-			if (AgentNeeds.fencesThrough(device.agent(), "keys")) {
+			// The watchdog stops with the cluster.
+			boolean isReset = AgentNeeds.fencesThrough(device.agent(), "keys")
+					&& forecast.draft().cluster().reservations().hasWatchdog() && !leavesFirst();
+			if (AgentNeeds.facts(device.agent(), "effect").contains("storage") && !isReset) {
 				return Optional.of(device.id() + " only cuts it off from its disks");
 			} else if (!device.parameters().getOrDefault("pcmk_reboot_action", "reboot").equals("reboot")) {
 				return Optional.of(device.id() + " would not switch it on again");

@@ -5,6 +5,7 @@ import static org.clusterwright.model.text.AdvisedCommand.command;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+
 import org.clusterwright.apply.nodes.RefusalCode;
 import org.clusterwright.apply.plan.BuildState.ModuleState;
 import org.clusterwright.apply.state.Skip;
@@ -16,6 +17,7 @@ import org.clusterwright.apply.step.Risk;
 import org.clusterwright.apply.step.ShellActions;
 import org.clusterwright.apply.step.StepBuilder;
 import org.clusterwright.apply.step.StepKind;
+import org.clusterwright.formats.san.IscsiFiles;
 import org.clusterwright.formats.setup.BuildStep;
 import org.clusterwright.formats.setup.BuildStep.Handling;
 import org.clusterwright.formats.setup.BuildStep.Phase;
@@ -164,7 +166,8 @@ final class BuildWork {
 	/** A running node gets a new multipath name only with its restart. */
 	private boolean awaitsRestart(BuildStep step) {
 		return step.id().startsWith(WorkloadSteps.WWID) && files.stream()
-				.anyMatch(file -> file.path().equals("/etc/multipath.conf") && !added.contains(file.node()));
+				.filter(file -> file.path().equals("/etc/multipath.conf") || file.path().startsWith(IscsiFiles.TARGETS))
+				.anyMatch(file -> !added.contains(file.node()));
 	}
 
 	private boolean isTouched(BuildStep step, String node) {

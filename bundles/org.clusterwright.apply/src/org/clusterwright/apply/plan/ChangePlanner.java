@@ -154,6 +154,7 @@ public final class ChangePlanner {
 		storage.findMountChanges(forecast);
 		storage.check();
 		sbd.check(corosync);
+		new ReservationSteps(draft, cib).check();
 		new FileSteps(draft).refuseNewExposure();
 		new AbsentParts(draft).refuseFullStop();
 		hasSteps = !draft.isRefused();
@@ -199,6 +200,7 @@ public final class ChangePlanner {
 		HostsSteps hosts = new HostsSteps(draft, cib);
 		List<FileChange> restarting = new ArrayList<>(addHosts(hosts));
 		GuestStateSteps guestStates = new GuestStateSteps(draft);
+		SharedDiskSteps sharedDisks = new SharedDiskSteps(draft);
 		files.addPlainFiles();
 		files.addRenewal();
 		collected.addUploadForStorage();
@@ -209,6 +211,7 @@ public final class ChangePlanner {
 			firewall.open();
 		}
 		setup.addAuthentication();
+		sharedDisks.addFirst();
 		setup.addBuildSteps();
 		guestStates.addHook();
 		files.addBootServices();
@@ -223,6 +226,7 @@ public final class ChangePlanner {
 		sbd.addSteps();
 		addRestarts(restarting, hosts);
 		sbd.addStepAfterRestarts();
+		sharedDisks.addAfterRestarts();
 		if (order != Order.NODES_LAST) {
 			setup.addChecksAfterRestarts();
 		}
@@ -238,6 +242,8 @@ public final class ChangePlanner {
 			addReturn();
 		}
 		storage.addRemovals();
+		new ReservationSteps(draft, cib).addRelease();
+		sharedDisks.addLast();
 		if (order == Order.NODES_LAST) {
 			outages.addRolling(restarting, List.of());
 			setup.addChecksAfterRestarts();
@@ -270,6 +276,7 @@ public final class ChangePlanner {
 	private void addStorageAndResources(FenceSteps fencing) throws IOException {
 		ResourceSteps resources = new ResourceSteps(draft, cib, forecast);
 		fencing.addLateCheck();
+		resources.addNewReservations();
 		resources.addFoundation(storage.needsLockManager());
 		for (StorageSteps.Eviction eviction : storage.evictions()) {
 			resources.addEviction(eviction.resource(), eviction.node());

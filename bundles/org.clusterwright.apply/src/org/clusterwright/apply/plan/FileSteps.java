@@ -41,7 +41,7 @@ final class FileSteps {
 	static boolean isReadAtBoot(FileChange file) {
 		boolean isNewOrGone = file.before().isEmpty() || file.isRemoved();
 		return file.kind().needsBoot() && !(isNewOrGone && file.path().startsWith("/etc/nfs.conf"))
-				&& !file.isCosmetic();
+				&& !file.isCosmetic() && !SharedDiskSteps.needsNoBoot(file);
 	}
 
 	List<FileChange> takeFilesReadAtBoot() {

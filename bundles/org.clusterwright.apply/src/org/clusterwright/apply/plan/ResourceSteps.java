@@ -66,6 +66,7 @@ final class ResourceSteps {
 			// After an interrupted build, the cluster may have more than this already.
 			push(step, live -> CibEdits.removedResources(live, foundation).isEmpty()
 					? cib.merge(live, foundation).result() : live, LOAD + " fencing");
+			new ReservationSteps(draft, cib).addWait(step);
 			step.add(Marks.clear(nodes, Marks.NEW));
 		} else if (needsLockManager && locking.filter(id -> !forecast.cib().byId().containsKey(id)).isPresent()) {
 			if (!forecast.ownProperties().isEmpty() || draft.isOffline() && !draft.isEstimate()) {
@@ -76,6 +77,31 @@ final class ResourceSteps {
 			push(draft.step(StepKind.RESOURCES, "Start the lock manager"),
 					live -> CibEdits.withResourcesOf(live, foundation), "");
 		}
+	}
+
+	/** Before anything is written to them. */
+	void addNewReservations() throws IOException {
+		ReservationSteps reservations = new ReservationSteps(draft, cib);
+		List<String> disks = reservations.newDisks();
+		if (disks.isEmpty()) {
+			return;
+		}
+		StepBuilder step = draft.step(StepKind.RESOURCES, "Fence " + WordList.of(disks) + " too");
+		if (!draft.isSimulated()) {
+			// Pacemaker would stop all services, fail to unfence, and start none again.
+			disks.forEach(disk -> step.require(nodes, "sg_persist --no-inquiry --readonly --in --read-keys --device "
+					+ quote(disk) + " || sg_persist --no-inquiry --readonly --in --read-keys --device " + quote(disk),
+					"Attach " + disk + ". It must support SCSI-3 persistent reservations."));
+		}
+		List<ResourceChange> changes = push(step, reservations::withNewDisks,
+				"pcs stonith update DEVICE devices=DISK,...", true);
+		step.note("Pacemaker restarts the resources when the disks of a fence device change.");
+		if (forecast.isPossible()) {
+			judge(step, joined(changes), List.of());
+		} else {
+			step.mayRestart();
+		}
+		reservations.addWait(step);
 	}
 
 	/** Has Pacemaker stop a DRBD resource on a node that stays in the cluster. Loading the design ends the ban. */

@@ -27,6 +27,7 @@ import org.clusterwright.core.output.write.SecretSource;
 import org.clusterwright.formats.NativeFile;
 import org.clusterwright.formats.Passwords;
 import org.clusterwright.formats.corosync.SbdFile;
+import org.clusterwright.formats.san.IscsiFiles;
 import org.clusterwright.formats.stacks.FileMeaning;
 import org.clusterwright.model.effective.Secrets;
 import org.clusterwright.model.secrets.PasswordFinder;
@@ -109,7 +110,7 @@ public final class FileComparison {
 				+ "\\.conf|drbd\\.d/global_common\\.conf|sysconfig/(nfs|network|ip6?tables)|.*/pg_hba\\.conf)")) {
 			return false;
 		}
-		if (FileKind.of(path) == FileKind.SBD) {
+		if (FileKind.of(path) == FileKind.SBD || path.equals(IscsiFiles.INITIATOR)) {
 			return false;
 		}
 		// No design installs a link, so this one was there before, or has been put back.

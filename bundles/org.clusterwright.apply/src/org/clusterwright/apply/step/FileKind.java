@@ -15,6 +15,7 @@ public enum FileKind {
 			+ "|/etc/hostname"),
 	/** Read by the kernel, or by a daemon that cannot restart under a running cluster. */
 	BOOT("/etc/(modprobe\\.d/|modules-load\\.d/|dlm/|multipath|nfs\\.conf|sysconfig/nfs|udev/"
+			+ "|iscsi/(targets\\.d/|initiatorname)"
 			+ "|(default|sysconfig)/(pacemaker|corosync|dlm)).*"),
 	/** Read when the cluster starts on a node. */
 	SBD("/etc/(default|sysconfig)/sbd"),

@@ -14,6 +14,8 @@ import org.clusterwright.apply.nodes.Scripts;
 import org.clusterwright.apply.nodes.Shells;
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.formats.guests.GuestStateFiles;
+import org.clusterwright.formats.san.IscsiFiles;
+import org.clusterwright.formats.san.ReservationFiles;
 import org.clusterwright.formats.setup.RepositoryFiles;
 
 /**
@@ -127,6 +129,7 @@ public record Install(List<FileChange> files, List<String> options) implements A
 	private static boolean hasUnknownReader(FileChange file) {
 		return switch (file.kind()) {
 			case OTHER -> !RepositoryFiles.isRepositoryFile(file.path()) && !GuestStateFiles.isOwn(file.path())
+					&& !IscsiFiles.isOwn(file.path()) && !ReservationFiles.isOwn(file.path())
 					&& Stream.of("</domain>", "virt-install ")
 							.noneMatch(file.after().or(file::before).orElse("")::contains);
 			case HOSTS -> !FileChange.statements(file.after().orElse("").replaceAll("[ \t]+", " "))

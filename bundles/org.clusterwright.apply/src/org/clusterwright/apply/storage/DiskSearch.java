@@ -54,15 +54,23 @@ record DiskSearch(StorageSite site, EffectiveNode node, PlannedDisk planned) {
 	}
 
 	private Optional<Disk> byPath() {
-		Optional<Disk> disk = site.on(node).disk(planned.device());
-		if (disk.isEmpty() && !planned.isMultipath() && !site.isCreated(node, planned.device())) {
+		Optional<Disk> disk = site.on(node).disk(planned.device()).map(this::grown);
+		boolean mayCome = planned.isMultipath() || site.cluster().iscsi().of(planned).isPresent();
+		if (disk.isEmpty() && !mayCome && !site.isCreated(node, planned.device())) {
 			site.refuse(StorageSite.name(node) + " has no disk " + planned.device()
 					+ ". Add it, or correct the design.");
-		} else if (disk.isEmpty() && planned.isMultipath()) {
+		} else if (disk.isEmpty() && mayCome) {
 			site.note("Not checked: whether " + planned.device() + " on " + StorageSite.name(node)
 					+ " is blank. It does not exist yet; its step checks it before it writes.");
 		}
 		return disk;
+	}
+
+	/** As it will be once the node has read its new size. */
+	private Disk grown(Disk disk) {
+		return !site.grows(node, planned.device()) ? disk
+				: new Disk(disk.path(), site.bytes(node, planned.device()).orElseThrow(), disk.sectorSize(), disk.use(),
+						disk.content(), disk.table(), disk.identifier(), disk.entries());
 	}
 
 	static boolean carries(Disk disk, StableName name) {

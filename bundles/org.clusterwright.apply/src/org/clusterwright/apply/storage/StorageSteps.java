@@ -188,6 +188,7 @@ public final class StorageSteps {
 		DrbdLayer drbd = new DrbdLayer(known, draft);
 		LvmLayer lvm = new LvmLayer(known, drbd);
 		FileSystemLayer fileSystems = new FileSystemLayer(known, lvm);
+		new LunGrowth(known).plan();
 		new DiskLayer(known).plan();
 		lvm.plan(true);
 		drbd.plan(drbdFiles.stream().map(FileChange::path).collect(Collectors.toSet()));
