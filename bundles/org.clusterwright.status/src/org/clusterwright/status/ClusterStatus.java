@@ -126,6 +126,7 @@ public final class ClusterStatus {
 		new ReplicaJudge(this, found).judge();
 		new BondJudge(this, found).judge();
 		new NetworkJudge(this, found).judge();
+		new PathJudge(this, found).judge();
 		new ServiceJudge(this, found).judge();
 		new PacemakerJudge(this, found).judge();
 		new ReadinessJudge(this).judge(found);

@@ -14,8 +14,9 @@ import java.util.Set;
  * @param version  of the configuration on its disk
  * @param mounts   where GFS2 is mounted
  * @param programs those of the cluster that run
+ * @param paths    to its shared disks
  */
-public record SystemState(OptionalLong minutes, String load, OptionalLong version, List<String> mounts, Set<String> programs) {
+public record SystemState(OptionalLong minutes, String load, OptionalLong version, List<String> mounts, Set<String> programs, StoragePaths paths) {
 	private static final String VERSION = "config_version=\"";
 
 	public SystemState {
@@ -43,7 +44,7 @@ public record SystemState(OptionalLong minutes, String load, OptionalLong versio
 				programs.add(words[0]);
 			}
 		}
-		return new SystemState(minutes, load, version, mounts, programs);
+		return new SystemState(minutes, load, version, mounts, programs, StoragePaths.of(text));
 	}
 
 	private static OptionalLong number(String text) {

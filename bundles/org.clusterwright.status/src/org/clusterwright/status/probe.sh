@@ -93,9 +93,30 @@ drbd_events() {
   while echo tick; do sleep 5; done
 }
 guests() { set +f; for f in /var/run/libvirt/qemu/*.pid; do [ ! -e "$f" ] || { [ -r "$f" ] || return; read -r p < "$f"; [ ! -d "/proc/$p" ] || echo "$f"; }; done; }
+# The portals that the node should be logged in to, its sessions, and the paths of its multipath disks.
+san() {
+  set +f
+  grep -rlsE '^(node.startup = automatic|# Made by clusterwright-iscsi)' /etc/iscsi/nodes /var/lib/iscsi/nodes |
+    sed -n 's|.*/nodes/\([^/]*\)/\([^,]*\),\([0-9]*\).*|iscsi-portal \1 \2 \3|p' | sort -u
+  for s in /sys/class/iscsi_session/session*; do
+    c=/sys/class/iscsi_connection/connection${s##*session}:0
+    ! grep -qsx LOGGED_IN "$s/state" || echo "iscsi-session $(cat "$s/targetname" "$c/persistent_address" "$c/persistent_port" 2>&1 | tr '\n' ' ')"
+  done
+  grep -qs '^mpath-' /sys/block/dm-*/dm/uuid || return 0
+  # An idle path counts as active until multipathd next tests it, but the kernel has blocked it by then.
+  dmsetup status --target multipath 2> /dev/null | while read -r name paths; do
+    all=0; good=0; last=
+    for word in $paths; do
+      case $last in *:*) all=$((all + 1)); [ "$word" != A ] || grep -qsv running "/sys/dev/block/$last/device/state" || good=$((good + 1)) ;; esac
+      last=$word
+    done
+    [ "$name" = "${name%:}" ] || echo "disk-paths ${name%:} $good $all"
+  done
+}
 system() {
   IFS=' '; read -r up _ < /proc/uptime; read -r load _ < /proc/loadavg; echo "up $((${up%.*} / 60))"; echo "load ${load%?}"
   grep -hso -e ' /[^ ]* gfs2 ' -e 'config_version="[0-9]*"' /proc/mounts /etc/cluster/cluster.conf
+  san
   ! has pacemakerd || ps -C pacemakerd > /dev/null || pacemakerd --features 2>&1 | grep -o 'Supporting v[0-9.]*'
   # It exits with 1 if none of them runs.
   x=$(ps -C corosync,fenced,dlm_controld,rgmanager,clvmd,lvmlockd,pacemakerd,libvirtd -o comm=) || [ $? = 1 ] || return 1
