@@ -16,7 +16,7 @@ public final class Icons {
 	private static final Map<String, String> BY_KIND = Map.ofEntries(Map.entry("Cluster", "cluster"), Map.entry("Node", "node"), Map.entry("Host", "node"), Map.entry("Network", "network"),
 			Map.entry("Bonds", "network"), Map.entry("Switch", "network"), Map.entry("Nic", "nic"), Map.entry("Bmc", "nic"), Map.entry("NodeAddress", "nic"), Map.entry("SwitchPort", "nic"),
 			Map.entry("FenceDevice", "fence"), Map.entry("FenceMethod", "fence"), Map.entry("FenceCall", "fence"), Map.entry("Pdu", "fence"), Map.entry("Psu", "fence"), Map.entry("Unfence", "fence"),
-			Map.entry("Disk", "disk"), Map.entry("RaidArray", "disk"), Map.entry("HardwareRaid", "disk"), Map.entry("Partition", "disk"), Map.entry("Drbd", "drbd"), Map.entry("DrbdResource", "drbd"),
+			Map.entry("Disk", "disk"), Map.entry("IscsiTarget", "disk"), Map.entry("RaidArray", "disk"), Map.entry("HardwareRaid", "disk"), Map.entry("Partition", "disk"), Map.entry("Drbd", "drbd"), Map.entry("DrbdResource", "drbd"),
 			Map.entry("DrbdPeer", "drbd"), Map.entry("DrbdVolume", "drbd"), Map.entry("VolumeGroup", "volume"), Map.entry("LogicalVolume", "volume"), Map.entry("PhysicalVolume", "disk"), Map.entry("Guest", "guest"),
 			Map.entry("VmService", "guest"), Map.entry("GuestDisk", "volume"), Map.entry("GuestNic", "nic"), Map.entry("Service", "service"), Map.entry("ServiceResource", "service"),
 			Map.entry("ResourceStatement", "service"), Map.entry("Bond", "network"),

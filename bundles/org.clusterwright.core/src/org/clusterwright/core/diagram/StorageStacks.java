@@ -22,11 +22,13 @@ import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PartitionKind;
 import org.clusterwright.model.design.VolumeGroup;
 import org.clusterwright.model.edit.StorageGraph;
+import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveGuest;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectivePhysicalVolume;
 import org.clusterwright.model.effective.EffectiveResource;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.EffectiveVolume;
 import org.clusterwright.model.effective.EffectiveVolumeGroup;
 import org.clusterwright.model.effective.NetworkMount;
@@ -40,6 +42,7 @@ import org.clusterwright.model.effective.ReplicatedResource;
 import org.clusterwright.model.effective.ServiceFileSystem;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.effective.StorageLayout;
+import org.clusterwright.model.failure.Wiring;
 import org.clusterwright.model.values.Size;
 import org.eclipse.emf.ecore.EObject;
 
@@ -97,7 +100,12 @@ final class StorageStacks {
 		long members = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).filter(r -> r.getMembers() != null).map(HardwareRaid::getMembers).orElse(1L) : 1L;
 		String raid = disk.design() instanceof Disk d ? Statements.first(d, HardwareRaid.class).map(r -> "hardware RAID " + r.getLevel()).orElse(disk.shared().value() ? "the same disk on all nodes" : "a single disk") : "";
 		List<Item> disks = new ArrayList<>();
-		for (long i = 1; i <= Math.min(members, 64); i++) {
+		Optional<EffectiveTarget> target = cluster.iscsi().of(disk);
+		target.ifPresent(t -> t.portals().forEach(portal -> disks.add(Item.of(Kind.DISK, t.name() + " " + portal.value(), t.design(),
+				"a path to the iSCSI target " + t.iqn().map(Effective::value).orElse(t.name()),
+				Wiring.of(cluster).network(portal.value().address()).map(n -> "over " + n.label().value()).orElse("over a router"),
+				"as " + cluster.iscsi().initiator(node).value()))));
+		for (long i = 1; i <= Math.min(members, 64) && target.isEmpty(); i++) {
 			disks.add(Item.of(Kind.DISK, (disk.shared().value() ? "shared " : "") + (members == 1 ? "disk" : "disk " + i), disk.design(), raid));
 		}
 		return new Group(disks, new Slice(device(disk, raid), disk.device(),

@@ -28,7 +28,7 @@ public final class ReadinessScript {
 			"certificates", "surroundings", "packages", "kernel", "routes", "machine", "fencing", "boot", "saved",
 			"failure", "clients", "verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
-			"config", "reads", "data-port");
+			"config", "reads", "data-port", "key", "key-store");
 	/** EL8 has Python only for its own tools. */
 	private static final String FIND_PYTHON = RootOnly.FUNCTIONS + "python=$(root_program /usr/bin/python3 || "
 			+ "root_program /usr/libexec/platform-python || root_program python3) || ";

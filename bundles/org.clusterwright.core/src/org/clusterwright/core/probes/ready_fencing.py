@@ -3,6 +3,7 @@ import re
 from typing import Dict
 from ready_base import BAD, OK, UNKNOWN, Answer, Session, Unasked
 from ready_inquiry import GUESS, SURE, Inquiry, attempted
+from ready_reservations import need_keys
 from ready_run import approved, run
 from ready_servers import complaint
 
@@ -21,6 +22,7 @@ def need_fence_device(inquiry: Inquiry, may_log_in: bool) -> None:
         raise Unasked(f"only Pacemaker can run {device.type}")
     if not inquiry.ask(SURE, "program", device.type):
         return
+    need_keys(inquiry)
     if re.fullmatch("fence_(ipmilan(plus)?|idrac|ilo[345]|imm)", device.type):
         inquiry.ask(SURE, "program", device.parameters.get("ipmitool_path", "ipmitool"))
     for name, value in device.parameters.items():

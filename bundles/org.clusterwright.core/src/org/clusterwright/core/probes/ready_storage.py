@@ -5,6 +5,7 @@ from ready_base import BAD, OK, UNKNOWN, Answer, mounts, read
 from ready_cib import Cib
 from ready_files import ask_module, ask_path
 from ready_inquiry import GUESS, HINT, LIKELY, Inquiry, on_path, question
+from ready_reservations import need_keys, working_paths
 from ready_run import run
 from ready_servers import complaint
 
@@ -13,6 +14,8 @@ from ready_servers import complaint
 def ask_device(cib: Cib, name: str) -> Answer:
     """It takes the forms of the Filesystem agent and of fstab."""
     tag = re.sub(r"^(-L *|--label[= ])", "LABEL=", re.sub(r"^(-U *|--uuid[= ])", "UUID=", name)).replace('"', "")
+    if tag.startswith("/dev/") and not is_on_drbd(os.path.basename(os.path.realpath(tag))) and not working_paths(tag):
+        return Answer(BAD, f"there is no working path to {tag}")
     if tag.startswith("/"):
         return ask_path(cib, tag)._replace(facts={})
     key, _, value = tag.partition("=")
@@ -40,6 +43,7 @@ def need_file_system(inquiry: Inquiry) -> None:
     device, kind, point = values.get("device", ""), values.get("fstype", "none"), values.get("directory", "/")
     if re.match("/dev/|-|(PART)?(UUID|LABEL)=", device):
         inquiry.ask(LIKELY, "device", device)
+        need_keys(inquiry)
     elif re.match("/[^/]", device):
         inquiry.ask(LIKELY, "path", device)
     elif kind not in ("tmpfs", "overlay") and not inquiry.runs_here:

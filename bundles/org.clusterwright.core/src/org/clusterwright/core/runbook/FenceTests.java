@@ -127,7 +127,8 @@ final class FenceTests implements TestChapter {
 		out.section(test.number() + ": " + victim.name().value() + " by " + test.tested().name().value());
 		out.text(switch (way(test)) {
 			case HANG -> "Crash the kernel on " + RunbookCluster.code(victim) + ". " + RunbookCluster.code(test.tested().name())
-					+ ", its first method, must reset the machine. Watch the log on " + watchers + ".";
+					+ ", its first method, must " + (test.tested().calls().stream().allMatch(EffectiveFenceCall::cutsStorage)
+							? "take away its shared disks. Reset the machine yourself afterward" : "reset the machine") + ". Watch the log on " + watchers + ".";
 			case CUT_POWER -> "Cut the power to " + RunbookCluster.code(victim) + ", which also takes down its BMC. " + before(test) + " must fail, and "
 					+ RunbookCluster.code(test.tested().name())
 					+ " succeed. Watch the log on " + watchers + ".";

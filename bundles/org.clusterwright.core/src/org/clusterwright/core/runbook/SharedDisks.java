@@ -3,11 +3,16 @@ package org.clusterwright.core.runbook;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.document.DocumentBuilder;
 import org.clusterwright.core.document.RichText;
 import org.clusterwright.formats.ShellWords;
+import org.clusterwright.formats.san.IscsiFiles;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.effective.ReservationSetup;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.StorageLayout;
 
@@ -61,9 +66,11 @@ public final class SharedDisks {
 		List<PlannedDisk> pinned = site.cluster().partitions().common().disks().stream().filter(d -> d.wwid().isPresent()).toList();
 		List<String> unpinned = devices.stream().filter(d -> pinned.stream().noneMatch(p -> p.device().equals(d))).toList();
 		boolean attached = VirtualMachines.areAll(site) && !isMultipath(site);
-		out.text((attached ? "The disks are attached as [[" + VirtualMachines.TITLE + "]] describes."
+		boolean isAllIscsi = devices.stream().allMatch(d -> site.cluster().iscsi().under(d).isPresent());
+		out.text((isAllIscsi ? "Create each LUN on its iSCSI target, and let only these nodes reach it." : attached ? "The disks are attached as [[" + VirtualMachines.TITLE + "]] describes."
 				: "Connect the storage and present each LUN to " + site.all() + ", and to no other host. On Fibre Channel, zone by the port names in `/sys/class/fc_host/*/port_name`,"
 				+ " with each port of a node on a different fabric.") + " Every node must see " + RunbookCluster.listed(devices.stream().map(RichText::value).toList()) + ", under the same name.");
+		logins(site, out);
 		if (isMultipath(site)) {
 			out.run(site.onAll(), site.system().enableMultipath() + "\nmultipath -ll");
 			pinned(site, out, pinned);
@@ -78,8 +85,31 @@ public final class SharedDisks {
 				out.run(site.on(others), site.system().service("multipathd", "start") + "\nmultipath -ll");
 			}
 		}
+		if (!site.cluster().iscsi().all().isEmpty()) {
+			out.run("Each node logs in when it boots. This does it now, and says what is wrong if a disk does not appear. " + site.onAll(), IscsiFiles.PROGRAM + " connect");
+		}
+		reservations(site, out);
 		devices.forEach(d -> out.check(site.boxes(), RichText.value(d) + (attached ? " is the same disk" : " has the same WWID") + " as on the other nodes"));
 		devices.stream().filter(d -> d.startsWith(MAPPER)).findFirst().ifPresent(d -> pullOnePath(site, out, d));
+	}
+
+	private static void logins(RunbookCluster site, DocumentBuilder out) {
+		IscsiTargets iscsi = site.cluster().iscsi();
+		for (EffectiveTarget target : iscsi.all()) {
+			out.text("The target " + target.iqn().map(RunbookCluster::code).orElse("") + " at "
+					+ RunbookCluster.listed(target.portals().stream().map(portal -> RichText.value(portal.value().withPort())).toList()) + " must admit:");
+			out.table(List.of("Node", "Initiator", "CHAP user"), site.nodes().stream().map(node -> List.of(RunbookCluster.code(node), RunbookCluster.code(iscsi.initiator(node)),
+					iscsi.login(target, node, IscsiTargets.USER).map(RunbookCluster::code).orElse("none"))).toList());
+		}
+	}
+
+	private static void reservations(RunbookCluster site, DocumentBuilder out) {
+		ReservationSetup setup = site.cluster().reservations();
+		if (!setup.disks().isEmpty()) {
+			out.text("The array must support SCSI-3 persistent reservations on " + RunbookCluster.listed(setup.disks().stream().map(RichText::value).toList())
+					+ ". Once the cluster has its fence devices, only nodes in the cluster can write there. A fenced node "
+					+ (setup.hasWatchdog() ? "resets itself, unless it hangs; reset that one by hand." : "goes on running until you reset it."));
+		}
 	}
 
 	private static void pullOnePath(RunbookCluster site, DocumentBuilder out, String device) {

@@ -185,8 +185,9 @@ public final class Consequences {
 		String node = part.node().map(n -> n.name().value()).orElse("");
 		String text = Phrases.capital(part.failure());
 		switch (part.kind()) {
-			case BMC, SUPPLY, NIC, CARD, PDU, DISK, QUORUM_DEVICE -> mark(node, part.design(), 0, Tone.DOWN, "failed", text);
+			case BMC, SUPPLY, NIC, CARD, PDU, DISK, QUORUM_DEVICE, ISCSI_TARGET -> mark(node, part.design(), 0, Tone.DOWN, "failed", text);
 			case CABLE -> mark(node, part.design(), 0, part.design() instanceof Pdu ? Tone.TROUBLED : Tone.DOWN, "unplugged", text);
+			case PORTAL -> mark(node, part.design(), 0, Tone.TROUBLED, "path failed", text);
 			case RAID_MEMBER -> mark(node, part.design(), 0, Tone.TROUBLED, "drive failed", text);
 			case NETWORK -> mark(node, part.design(), 0, Tone.DOWN, "failed", text);
 			case UPLINK -> mark("", part.design().eContainer(), 0, Tone.TROUBLED, "uplink failed", text);

@@ -91,6 +91,8 @@ record FailureAdvice(String text, EObject element, Step step) {
 					.orElseGet(() -> new FailureAdvice(prediction.summary(), element));
 			case NIC, CABLE, CARD -> new FailureAdvice("Bond two NICs on separate cards.", element,
 					element instanceof Nic nic && nic.getBond() == null ? Step.ADD_BOND : Step.SHOW_FORM);
+			case ISCSI_TARGET -> new FailureAdvice("The array has to be redundant itself.", element);
+			case PORTAL -> new FailureAdvice("Add a portal on another network, and use multipath.", element);
 			case DISK, RAID_MEMBER -> new FailureAdvice("Keep a second copy, with RAID or DRBD.", element);
 			case NODE, POWER, HEARTBEAT, BMC, QUORUM_DEVICE, REMOTE_NODE -> prediction.quorate().isEmpty()
 					? new FailureAdvice("Add a node or a quorum device.", element, Step.ADD_NODE)

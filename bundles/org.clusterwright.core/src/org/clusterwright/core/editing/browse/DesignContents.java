@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
+
 import org.clusterwright.core.output.plan.FileRef;
 import org.clusterwright.core.output.plan.NodeTree;
 import org.clusterwright.core.output.plan.Plan;
@@ -27,6 +28,7 @@ import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.DrbdResource;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
@@ -79,7 +81,7 @@ public final class DesignContents {
 
 	private Stream<Entry> groups() {
 		return Stream.of(group("Nodes", Node.class), group("Networks", Network.class, Switch.class), group("Fencing", FenceDevice.class, Pdu.class),
-				group("Storage", Disk.class, RaidArray.class, DrbdResource.class, VolumeGroup.class), group("Guests", Guest.class),
+				group("Storage", IscsiTarget.class, Disk.class, RaidArray.class, DrbdResource.class, VolumeGroup.class), group("Guests", Guest.class),
 				group("Services", Service.class, VmService.class), group("Resources", ResourceStatement.class),
 				group("Constraints", ConstraintStatement.class));
 	}

@@ -66,7 +66,7 @@ public final class Removal {
 
 	/** Statements that say nothing without what they refer to. */
 	private static final Set<EReference> WHOLE = Set.of(Literals.DOMAIN_MEMBER__NODE, Literals.GUEST_DISK__VOLUME, Literals.GUEST_DISK__RESOURCE, Literals.GUEST_NIC__BRIDGE, Literals.NODE_ADDRESS__NETWORK,
-			Literals.FENCE_CALL__DEVICE, Literals.VM_SERVICE__GUEST, Literals.DRBD_PEER__NODE, Literals.PHYSICAL_VOLUME__RESOURCE, Literals.DRBD_RESOURCE__HOSTS);
+			Literals.FENCE_CALL__DEVICE, Literals.VM_SERVICE__GUEST, Literals.DRBD_PEER__NODE, Literals.PHYSICAL_VOLUME__RESOURCE, Literals.DRBD_RESOURCE__HOSTS, Literals.DISK__TARGET);
 	private static final Set<EReference> DOMAINS = Set.of(Literals.SERVICE__DOMAIN, Literals.VM_SERVICE__DOMAIN);
 	/** Parts without which the whole is nothing, once the last is gone. */
 	private static final Set<EReference> LAST = Set.of(Literals.FENCE_CALL__DEVICE, Literals.GUEST_DISK__VOLUME, Literals.GUEST_DISK__RESOURCE, Literals.PHYSICAL_VOLUME__RESOURCE, Literals.DOMAIN_MEMBER__NODE);

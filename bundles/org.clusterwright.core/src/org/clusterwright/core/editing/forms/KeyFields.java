@@ -38,6 +38,7 @@ public final class KeyFields {
 			kind(Literals.FENCE_DEVICE, "perNode", "pdu"),
 			kind(Literals.FENCE_CALL, "port", "action"),
 			kind(Literals.DISK, "size", "label", "shared"),
+			kind(Literals.ISCSI_TARGET, "target", "portals", "username", "password"),
 			kind(Literals.RAID_ARRAY, "members", "mountPoint", "fileSystem"),
 			kind(Literals.PARTITION, "amount", "mountPoint", "fileSystem"),
 			kind(Literals.DRBD, "version", "protocol", "rate", "dual-primary"),

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import org.clusterwright.core.editing.edits.ElementNames;
 import org.clusterwright.core.editing.edits.NewStorage;
@@ -69,12 +70,13 @@ final class StoragePageEdits {
 	}
 
 	static List<FormEdit> disks() {
-		return List.of(
+		return Stream.concat(Stream.of(
 				FormEdit.of(idOf(Literals.PARTITION), "Partition", Dialog.VALUES, StoragePageEdits::addPartition)
 						.when((_, row) -> row.flatMap(FormEdits::diskOf).isPresent()),
 				adding(Literals.DISK, "Disk", StoragePageEdits::addDisk).named().asking("Size", new DiskSizeProperty())
 						.explained("Adds a blank disk that every node has. Enter its size as on its label."),
-				adding(Literals.RAID_ARRAY, "RAID Array", StorageEdits::addArray));
+				adding(Literals.RAID_ARRAY, "RAID Array", StorageEdits::addArray)),
+				IscsiEdits.all().stream()).toList();
 	}
 
 	static List<FormEdit> drbd() {

@@ -11,6 +11,7 @@ import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Pdu;
@@ -24,6 +25,7 @@ import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.design.Unfence;
 import org.clusterwright.model.design.VmService;
 import org.clusterwright.model.design.VolumeGroup;
+import org.clusterwright.model.effective.ReservationSetup;
 import org.eclipse.emf.ecore.EObject;
 
 /** The parts that forms divide a design into, each with a page of its own. Every element belongs to exactly one. */
@@ -38,6 +40,8 @@ public enum FormArea {
 				case Unfence u -> FENCING;
 				case FenceDevice d -> FENCING;
 				case Section s when "sbd".equals(s.getName()) -> FENCING;
+				case Section s when ReservationSetup.SECTION.equals(s.getName()) -> FENCING;
+				case IscsiTarget t -> STORAGE;
 				case Disk d -> STORAGE;
 				case RaidArray a -> STORAGE;
 				case Drbd d -> DRBD;

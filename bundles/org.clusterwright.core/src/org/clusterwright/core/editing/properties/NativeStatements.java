@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+
 import org.clusterwright.core.editing.edits.ReferenceCandidates;
 import org.clusterwright.dsl.ide.ElementsInText;
 import org.clusterwright.model.design.Block;
@@ -18,6 +19,7 @@ import org.clusterwright.model.design.DrbdVolume;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.Heuristic;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Network;
 import org.clusterwright.model.design.Nic;
@@ -44,7 +46,7 @@ import org.eclipse.emf.ecore.EObject;
 public final class NativeStatements {
 	private static final DesignFactory MAKE = DesignFactory.eINSTANCE;
 	private static final Set<Class<? extends Block>> OPTIONS = Set.of(Cluster.class, Section.class, Heuristic.class, Network.class, Bonds.class, FenceDevice.class, Node.class, Nic.class,
-			RaidArray.class, Drbd.class, DrbdResource.class, DrbdPeer.class, DrbdVolume.class, VolumeGroup.class, LogicalVolume.class, Guest.class, ResourceDefinition.class, Service.class,
+			IscsiTarget.class, RaidArray.class, Drbd.class, DrbdResource.class, DrbdPeer.class, DrbdVolume.class, VolumeGroup.class, LogicalVolume.class, Guest.class, ResourceDefinition.class, Service.class,
 			ServiceResource.class, VmService.class);
 	private static final Set<Class<? extends Block>> RAWS = Set.of(Cluster.class, Section.class, Heuristic.class, Network.class, Node.class, Nic.class, DrbdResource.class, Guest.class,
 			Service.class, ServiceResource.class);

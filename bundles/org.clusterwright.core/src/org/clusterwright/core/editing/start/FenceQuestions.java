@@ -36,6 +36,7 @@ import org.clusterwright.model.values.Size;
 final class FenceQuestions {
 	private static final List<String> BMC_AGENTS = List.of("fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5", "fence_imm");
 	private static final List<String> PDU_AGENTS = List.of("fence_apc", "fence_apc_snmp", "fence_eaton_snmp", "fence_emerson", "fence_ipdu", "fence_raritan", "fence_wti");
+	static final String RESERVATIONS = "reservations";
 	private static final String NONE = "none";
 	private static final String NEGOTIATE = "negotiate";
 	private static final int BMC_DISTANCE = 100;
@@ -56,13 +57,13 @@ final class FenceQuestions {
 	}
 
 	/** {@code race}: whether both halves of a split cluster keep quorum and try to fence each other. */
-	void build(boolean race, boolean san) {
+	void build(boolean race, StorageQuestions.Kind storage) {
 		ask.topic(Question.Topic.FENCING);
 		List<Node> nodes = Statements.all(cluster, Node.class);
 		if (ask.isVirtual()) {
-			new VirtualFenceQuestions(ask, cluster, networks).build();
+			new VirtualFenceQuestions(ask, cluster, networks).build(storage == StorageQuestions.Kind.ISCSI);
 			settle(nodes, race);
-		} else if (physical(nodes, san)) {
+		} else if (physical(nodes, storage.isShared())) {
 			settle(nodes, race);
 		}
 	}
@@ -71,12 +72,16 @@ final class FenceQuestions {
 	private boolean physical(List<Node> nodes, boolean san) {
 		Optional<FenceDevice> bmc = bmcDevice(nodes.size() == 1 ? NONE : BMC_AGENTS.getFirst());
 		List<FenceDevice> pdus = IntStream.rangeClosed(1, ask.count("pdus", 0, 0, 2)).mapToObj(this::pdu).toList();
-		if (nodes.size() > 1 && bmc.isEmpty() && pdus.isEmpty()) {
+		boolean sbdFits = san && Stacks.catalog(cluster).spec("pacemaker", "stonith-enabled").isPresent();
+		if (nodes.size() > 1 && bmc.isEmpty() && pdus.isEmpty() && sbdFits) {
+			ask.choice("no-power", RESERVATIONS, List.of(RESERVATIONS));
+			reserve(ask, cluster, "no-power");
+			return true;
+		} else if (nodes.size() > 1 && bmc.isEmpty() && pdus.isEmpty()) {
 			ask.reject("bmc", "A cluster cannot fail over safely without fencing; choose a BMC type or add a PDU");
 			return false;
 		}
-		boolean sbdFits = san && Stacks.catalog(cluster).spec("pacemaker", "stonith-enabled").isPresent();
-		String backup = nodes.size() > 1 && pdus.isEmpty() ? ask.choice("bmc-only", "warn", sbdFits ? List.of("warn", "sbd", "accept") : List.of("warn", "accept")) : NONE;
+		String backup = nodes.size() > 1 && pdus.isEmpty() ? ask.choice("bmc-only", "warn", sbdFits ? List.of("warn", "sbd", RESERVATIONS, "accept") : List.of("warn", "accept")) : NONE;
 		Optional<FenceDevice> sbd = backup.equals("sbd") ? Optional.of(sbd()) : Optional.empty();
 		if (backup.equals("accept")) {
 			silence(Code.FENCED_BY_BMC_ALONE, "There are no switched PDUs. If a node loses all power, confirm its fencing by hand.");
@@ -89,7 +94,19 @@ final class FenceQuestions {
 			}
 			sbd.ifPresent(device -> call(ask.put(node, named(MAKE.createFenceMethod(), "sbd"), "bmc-only"), device, "bmc-only"));
 		}
+		if (backup.equals(RESERVATIONS)) {
+			reserve(ask, cluster, "bmc-only");
+		}
 		return true;
+	}
+
+	/** Gives every node a method that takes its key from the LUNs. The keys and the list of disks are derived. */
+	static void reserve(Interview ask, Cluster cluster, String id) {
+		FenceDevice device = ask.put(cluster, named(MAKE.createFenceDevice(), "disks"), id);
+		device.setAgent("fence_mpath");
+		for (Node node : Statements.all(cluster, Node.class)) {
+			ask.put(ask.put(node, named(MAKE.createFenceMethod(), "disks"), id), MAKE.createFenceCall(), id).setDevice(device);
+		}
 	}
 
 	/** Who wins a split, and where the passwords are kept. */

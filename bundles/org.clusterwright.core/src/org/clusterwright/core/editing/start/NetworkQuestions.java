@@ -44,6 +44,8 @@ final class NetworkQuestions {
 	static final String LAN = "lan";
 	static final String CLUSTER = "cluster";
 	static final String STORAGE = "storage";
+	/** For the second path to an iSCSI target. */
+	static final String STORAGE2 = "storage2";
 	static final String MANAGEMENT = "mgmt";
 	static final String BOND = "bond";
 	static final String NIC = "nic";
@@ -63,6 +65,7 @@ final class NetworkQuestions {
 	private final Set<Address> taken = new HashSet<>();
 	private final Bonds bonds = MAKE.createBonds();
 	private Network management;
+	private boolean isOnIscsi;
 
 	NetworkQuestions(Interview ask, Cluster cluster) {
 		this.ask = ask;
@@ -74,13 +77,18 @@ final class NetworkQuestions {
 		boolean replicated = kind == StorageQuestions.Kind.DRBD;
 		ask.topic(Question.Topic.NETWORKS);
 		boolean virtual = ask.isVirtual();
-		int count = ask.count("networks", !virtual && (replicated || kind == StorageQuestions.Kind.NFS) ? 3 : Math.min(nodes.size(), 2), 1, 3);
-		String cables = virtual || nodes.size() != 2 || count == 1 ? NONE : ask.choice("direct", NONE, count == 2 ? List.of(NONE, CLUSTER) : List.of(NONE, CLUSTER, STORAGE, BOTH));
+		isOnIscsi = kind == StorageQuestions.Kind.ISCSI;
+		int count = isOnIscsi ? ask.count("networks", 4, 1, 4)
+				: ask.count("networks", !virtual && (replicated || kind == StorageQuestions.Kind.NFS) ? 3 : Math.min(nodes.size(), 2), 1, 3);
+		String cables = virtual || nodes.size() != 2 || count == 1 ? NONE : ask.choice("direct", NONE, count == 2 || isOnIscsi ? List.of(NONE, CLUSTER) : List.of(NONE, CLUSTER, STORAGE, BOTH));
 		List<String> direct = cables.equals(BOTH) ? List.of(CLUSTER, STORAGE) : List.of(cables);
 		String bmcs = virtual ? LAN : ask.choice("management", CLUSTER, direct.contains(CLUSTER) ? List.of(LAN, MANAGEMENT) : List.of(CLUSTER, LAN, MANAGEMENT));
 		Network lan = network(LAN, "192.168.10.0/24");
 		Network inner = count > 1 ? network(CLUSTER, "10.20.0.0/24") : lan;
 		Network storage = count > 2 ? network(STORAGE, "10.10.0.0/24") : inner;
+		if (count > 3) {
+			network(STORAGE2, "10.11.0.0/24");
+		}
 		management = bmcs.equals(MANAGEMENT) ? network(MANAGEMENT, "10.30.0.0/24") : networks.getOrDefault(bmcs, lan);
 		direct.stream().filter(networks::containsKey).forEach(name -> ask.set(networks.get(name), "direct", "yes", "direct"));
 		if (replicated) {
@@ -169,6 +177,19 @@ final class NetworkQuestions {
 	/** Where a file server would be. */
 	Network storage() {
 		return networks.getOrDefault(STORAGE, lan());
+	}
+
+	/** Where the portals of an iSCSI target would be. */
+	List<Network> storagePaths() {
+		return Stream.of(storage(), networks.get(STORAGE2)).filter(Objects::nonNull).toList();
+	}
+
+	/** A free address about {@code distance} above the first node's. */
+	Address free(Network network, int distance) {
+		Address wanted = firstNodes.get(network).plus(distance);
+		Address address = NextFree.address(network.getSubnet(), wanted, taken).orElse(wanted);
+		taken.add(address);
+		return address;
 	}
 
 	/** Where BMCs and PDUs are. */
@@ -273,7 +294,7 @@ final class NetworkQuestions {
 	private void attach(Network network, String id) {
 		String name = network.getName();
 		List<String> ways = Stream.concat(Stream.of(BOND, NIC), links.keySet().stream().map(Named::getName)).toList();
-		String way = ask.choice(id + ".on", name.equals(MANAGEMENT) || !networks.isEmpty() && lan().getBond() == null ? NIC : BOND, ways);
+		String way = ask.choice(id + ".on", name.equals(MANAGEMENT) || isOnIscsi && name.startsWith(STORAGE) || !networks.isEmpty() && lan().getBond() == null ? NIC : BOND, ways);
 		Network owner = networks.getOrDefault(way, network);
 		if (way.equals(BOND)) {
 			network.setBond(named(MAKE.createBond(), "bond" + bonds.getBonds().size()));

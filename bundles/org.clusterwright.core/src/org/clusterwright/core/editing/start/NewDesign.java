@@ -21,7 +21,9 @@ import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Cluster;
 import org.clusterwright.model.design.DesignPackage.Literals;
+import org.clusterwright.model.design.Disk;
 import org.clusterwright.model.design.Guest;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Section;
 import org.clusterwright.model.design.Service;
@@ -30,6 +32,7 @@ import org.clusterwright.model.edit.NextFree;
 import org.clusterwright.model.edit.Parameters;
 import org.clusterwright.model.edit.StateDisks;
 import org.clusterwright.model.effective.ClusterVersions;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
@@ -81,13 +84,15 @@ public final class NewDesign {
 		NetworkQuestions networks = new NetworkQuestions(ask, cluster);
 		networks.build(kind);
 		boolean arbitrated = nodes == 2 && Template.QNETD.isAvailable(Stacks.catalog(cluster)) && arbiter(networks, template == Template.QNETD);
-		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind == StorageQuestions.Kind.SAN);
+		new FenceQuestions(ask, cluster, networks).build(nodes == 2 && !arbitrated, kind);
+		Optional<IscsiTarget> target = Optional.of(kind).filter(StorageQuestions.Kind.ISCSI::equals).map(_ -> TargetQuestions.build(ask, cluster, networks));
 		StorageQuestions storage = new StorageQuestions(ask, cluster, kind, template == Template.DRBD_QUORUM, !workload.hasGuests());
 		switch (workload) {
 			case GUESTS -> new GuestQuestions(ask, cluster, networks, storage).onLocalDisks();
 			case GFS2 -> new GuestQuestions(ask, cluster, networks, storage).onSharedStorage();
 			default -> new ServiceQuestions(ask, cluster, networks, storage).build(workload);
 		}
+		target.ifPresent(own -> Statements.all(cluster, Disk.class).stream().filter(disk -> disk.getName().startsWith("mapper/")).forEach(disk -> disk.setTarget(own)));
 		Statements.all(cluster, Guest.class).stream().filter(StateDisks::lacks).forEach(StateDisks::add);
 		ping(networks, nodes);
 		alerts();
@@ -202,6 +207,9 @@ public final class NewDesign {
 		}
 		boolean nfs = workload == Template.GFS2 && Stacks.of(cluster).conventions().storageScripts().isEmpty();
 		List<String> kinds = new ArrayList<>(List.of("drbd", "san"));
+		if (IscsiTargets.isSupported(Stacks.catalog(cluster))) {
+			kinds.add("iscsi");
+		}
 		if (nfs) {
 			kinds.add("nfs");
 		} else if (workload == Template.CUSTOM) {

@@ -126,7 +126,9 @@ public final class NewFenceDevice {
 					inputs.add(new Input(label(node), "", ""));
 				}
 			} else if (hasPlugs()) {
-				inputs.add(new Input(label(node), outlet(node), UNREACHED));
+				boolean isKey = plug().equals(KEY) && node.getNodeId() != null && node.getNodeId() > 0;
+				inputs.add(new Input(label(node), isKey ? Long.toHexString(node.getNodeId()) : outlet(node),
+						UNREACHED));
 			}
 		}
 		inputs.add(new Input(NAME, device.getName(), ""));

@@ -26,6 +26,7 @@ import org.clusterwright.model.design.Drbd;
 import org.clusterwright.model.design.FenceDevice;
 import org.clusterwright.model.design.GuestDisk;
 import org.clusterwright.model.design.Host;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.NetworkRole;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
@@ -39,6 +40,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.NetworkOwner;
 import org.clusterwright.model.effective.Networks;
 import org.clusterwright.model.effective.Settings;
@@ -188,7 +190,11 @@ public final class SimilarDesign {
 	}
 
 	private void storage() {
-		put("storage", all(Drbd.class).isEmpty() ? "san" : "drbd");
+		put("storage", !all(Drbd.class).isEmpty() ? "drbd" : cluster.iscsi().all().isEmpty() ? "san" : "iscsi");
+		all(IscsiTarget.class).stream().limit(1).forEach(target -> {
+			copy(target, IscsiTargets.IQN, "san-target");
+			copyAll(target, IscsiTargets.PORTALS, "portals");
+		});
 		for (Drbd drbd : all(Drbd.class)) {
 			copy(drbd, "rate", "rate");
 			copy(drbd, "version", "drbd-version");

@@ -39,7 +39,11 @@ import org.eclipse.emf.ecore.util.EcoreUtil;
 final class StorageQuestions {
 	/** A single node has only its own disk. */
 	enum Kind {
-		LOCAL, DRBD, SAN, NFS, NONE
+		LOCAL, DRBD, SAN, ISCSI, NFS, NONE;
+
+		boolean isShared() {
+			return this == SAN || this == ISCSI;
+		}
 	}
 
 	/** DRBD's quorum needs a third copy; more only cost bandwidth. */
@@ -69,8 +73,8 @@ final class StorageQuestions {
 		this.quorum = quorum;
 		nodes = Statements.all(cluster, Node.class);
 		ask.topic(Question.Topic.STORAGE);
-		disk = ask.put(cluster, MAKE.createDisk(), "size", kind == Kind.SAN ? "lun" : "device");
-		if (kind == Kind.SAN) {
+		disk = ask.put(cluster, MAKE.createDisk(), "size", kind.isShared() ? "lun" : "device");
+		if (kind.isShared()) {
 			describeLun("", "data");
 			haLvm = forServices && Stacks.of(cluster).conventions().storageScripts().isEmpty() && ask.choice("lun-use", "fs", List.of("fs", "lvm")).equals("lvm");
 		} else if (kind == Kind.NFS || kind == Kind.NONE) {
@@ -92,7 +96,7 @@ final class StorageQuestions {
 	}
 
 	boolean isShared() {
-		return kind == Kind.SAN;
+		return kind.isShared();
 	}
 
 	/** Whether a service's file system is on a volume group that fails over with it. */
@@ -175,7 +179,7 @@ final class StorageQuestions {
 	}
 
 	private void describeLun(String suffix, String usual) {
-		if (ask.isVirtual()) {
+		if (ask.isVirtual() && kind != Kind.ISCSI) {
 			VirtualFenceQuestions.sharedDisk(ask, disk, "shared-disk" + suffix, usual);
 			ask.sources.put(disk, List.of("size" + suffix, "shared-disk" + suffix));
 		} else {

@@ -78,9 +78,13 @@ final class VirtualFenceQuestions {
 		Parameters.set(disk, "shared", "yes");
 	}
 
-	void build() {
+	/** @param mayReserve whether the nodes reach the LUNs themselves, and not through their hypervisor */
+	void build(boolean mayReserve) {
 		List<String> ways = new ArrayList<>(List.of("libvirt", "vmware", "proxmox", SBD));
 		ways.removeIf(way -> Stacks.of(cluster).lacksFenceAgent(AGENTS.get(way)));
+		if (mayReserve) {
+			ways.add(FenceQuestions.RESERVATIONS);
+		}
 		if (nodes.size() == 1) {
 			ways.addFirst(NONE);
 		}
@@ -90,6 +94,7 @@ final class VirtualFenceQuestions {
 				// One node has nobody to fence.
 			}
 			case SBD -> sbd(FENCING);
+			case FenceQuestions.RESERVATIONS -> FenceQuestions.reserve(ask, cluster, FENCING);
 			default -> {
 				byHypervisor(way);
 				if (nodes.size() > 1) {

@@ -8,8 +8,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 import org.clusterwright.model.catalog.StackName;
 import org.clusterwright.model.effective.DeviceNames;
+import org.clusterwright.model.effective.Portal;
 import org.clusterwright.model.effective.StableName;
 import org.clusterwright.model.findings.Severity;
 import org.clusterwright.model.stack.Stacks;
@@ -30,14 +32,44 @@ final class DiskProposal {
 
 	/** Comes before the networks, since DRBD wants one of its own. */
 	void chooseStorage() {
-		if (nodes.size() > 1 && proposal.given(DEVICE).isEmpty() && proposal.given("disk").isEmpty()
-				&& nodes.stream().anyMatch(node -> local(node).isEmpty())
+		boolean isOpen = nodes.size() > 1 && proposal.given(DEVICE).isEmpty() && proposal.given("disk").isEmpty();
+		if (isOpen && target().isPresent() && proposal.offers("storage", "iscsi")) {
+			proposal.answer("storage", "iscsi");
+		} else if (isOpen && nodes.stream().anyMatch(node -> local(node).isEmpty())
 				&& common().anyMatch(lun -> isShared(nodes.getFirst(), lun))) {
 			proposal.answer("storage", "san");
 		}
 	}
 
+	/** One that all nodes are logged in to. */
+	private Optional<String> target() {
+		return nodes.getFirst().sessions().stream().map(List::getFirst).filter(name -> nodes.stream()
+				.allMatch(node -> node.sessions().stream().anyMatch(words -> words.getFirst().equals(name))))
+				.findFirst();
+	}
+
+	private void proposeLogin() {
+		target().ifPresent(name -> {
+			List<List<String>> sessions = nodes.stream().flatMap(node -> node.sessions().stream())
+					.filter(words -> words.getFirst().equals(name)).toList();
+			proposal.answer("san-target", name);
+			proposal.answer("portals", sessions.stream().flatMap(words -> Portal.read(
+					(words.get(1).contains(":") ? "[" + words.get(1) + "]" : words.get(1)) + ":" + words.get(2))
+					.stream()).map(Portal::toString).distinct().sorted().collect(Collectors.joining(", ")));
+			// The kernel prints this for a session without CHAP.
+			proposal.answer("san-user", sessions.getFirst().stream().skip(3).filter(user -> !user.equals("(null)"))
+					.findFirst().orElse(""));
+		});
+		for (int i = 0; i < nodes.size(); i++) {
+			String id = "node." + (i + 1) + ".initiator";
+			nodes.get(i).initiator().ifPresent(name -> proposal.answer(id, name));
+		}
+	}
+
 	void propose() {
+		if (proposal.draft().question("portals").isPresent()) {
+			proposeLogin();
+		}
 		if (proposal.draft().question(DEVICE).isPresent()) {
 			boolean beside = !proposal.value("disk").equals("data");
 			proposal.given(DEVICE).map(name -> named(DEVICE, name, disk -> disk.isBlank() || beside))

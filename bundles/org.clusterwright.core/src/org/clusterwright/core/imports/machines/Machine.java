@@ -80,6 +80,15 @@ public final class Machine {
 				&& Address.read(server).filter(address -> !address.isIpv6()).isPresent()).distinct().limit(3).toList();
 	}
 
+	Optional<String> initiator() {
+		return first("initiator");
+	}
+
+	/** The words of each iSCSI session: the target, the address, the port, and the CHAP user if there is one. */
+	List<List<String>> sessions() {
+		return all("session").stream().map(line -> List.of(line.split(" "))).filter(words -> words.size() > 2).toList();
+	}
+
 	MachineNetwork network() {
 		return network;
 	}

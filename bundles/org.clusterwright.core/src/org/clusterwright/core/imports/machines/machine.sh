@@ -106,8 +106,18 @@ disks() {
 	done | cat
 }
 
+iscsi() {
+	sed -n 's/^InitiatorName=/initiator /p' /etc/iscsi/initiatorname.iscsi
+	for session in /sys/class/iscsi_session/session*; do
+		connection=/sys/class/iscsi_connection/connection${session##*session}:0
+		[ ! -d "$session" ] || echo "session $(cat "$session/targetname") $(cat "$connection/persistent_address")" \
+			"$(cat "$connection/persistent_port") $(cat "$session/username")"
+	done
+}
+
 printf '\nclusterwright begin\n'
 system
 network
 disks
+iscsi
 echo clusterwright end

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+
 import org.clusterwright.dsl.ide.RefusedEdit;
 import org.clusterwright.model.design.Block;
 import org.clusterwright.model.design.Bmc;
@@ -25,6 +26,7 @@ import org.clusterwright.model.design.FenceMethod;
 import org.clusterwright.model.design.Gfs2;
 import org.clusterwright.model.design.Guest;
 import org.clusterwright.model.design.HardwareRaid;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.LogicalVolume;
 import org.clusterwright.model.design.Named;
 import org.clusterwright.model.design.Network;
@@ -57,7 +59,7 @@ final class WorkingCopy {
 	/** Hardware, storage, and elements with files of their own. That the sources do not mention one proves nothing. */
 	private static final List<Class<?>> PERMANENT = List.of(Switch.class, SwitchPort.class, Pdu.class, Psu.class, Bmc.class, HardwareRaid.class, Nic.class,
 			Network.class, Disk.class, RaidArray.class, Drbd.class, DrbdResource.class, VolumeGroup.class, LogicalVolume.class,
-			Partition.class, Gfs2.class, Guest.class, Repository.class);
+			Partition.class, Gfs2.class, Guest.class, Repository.class, IscsiTarget.class);
 	/** A switch keeps its address even if /etc/hosts does not list it. */
 	private static final List<EStructuralFeature> HARDWARE = List.of(Literals.SWITCH__ADDRESS, Literals.PDU__ADDRESS, Literals.NIC__MAC,
 			Literals.PLUGGED__SWITCH, Literals.PSU__PDU);

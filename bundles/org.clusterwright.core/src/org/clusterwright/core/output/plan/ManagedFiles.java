@@ -7,8 +7,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.clusterwright.formats.NativeFile;
+import org.clusterwright.formats.san.IscsiFiles;
+import org.clusterwright.formats.san.ReservationFiles;
 import org.clusterwright.model.catalog.ManagedPart;
+import org.clusterwright.model.design.Raw;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.Origin;
 
 /** Which part of a cluster each generated file belongs to, and so whether it may reach the nodes. */
 public final class ManagedFiles {
@@ -37,11 +41,19 @@ public final class ManagedFiles {
 
 	/** @param path on a node */
 	public static ManagedPart partOf(String path) {
+		if (IscsiFiles.isOwn(path) || ReservationFiles.isOwn(path)) {
+			return ManagedPart.STORAGE;
+		}
 		return PATHS.stream().filter(part -> part.getValue().matcher(path).matches()).map(Map.Entry::getKey)
 				.findFirst().orElse(ManagedPart.SYSTEM);
 	}
 
 	public static ManagedPart partOf(NativeFile file) {
+		// As raw text, the initiator's name is a file like any other.
+		if (file.pathOnNode().equals(IscsiFiles.INITIATOR)
+				&& !(file.content().originAt(0).map(Origin::element).orElse(null) instanceof Raw)) {
+			return ManagedPart.STORAGE;
+		}
 		// sbd runs as a part of corosync's unit. As raw text, its file is one like any other.
 		return file instanceof NativeFile.Patch && file.pathOnNode().endsWith("/sbd") ? ManagedPart.COROSYNC
 				: partOf(file.pathOnNode());

@@ -368,6 +368,18 @@ public final class FormMessages extends NLS {
 	public static String storage_title;
 	public static String storage_type;
 	public static String storage_wwid;
+	public static String storage_targets;
+	public static String storage_target;
+	public static String storage_iqn;
+	public static String storage_portals;
+	public static String storage_chapUser;
+	public static String storage_chapPassword;
+	public static String storage_mutualUser;
+	public static String storage_mutualPassword;
+	public static String storage_ping;
+	public static String storage_timeout;
+	public static String fencing_reservations;
+	public static String fencing_keyWatchdog;
 
 	public static String volumes_amount;
 	public static String volumes_clustered;

@@ -31,6 +31,7 @@ import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.NodePattern;
+import org.clusterwright.model.effective.ReservationSetup;
 import org.clusterwright.model.effective.Statements;
 import org.clusterwright.model.findings.Code;
 import org.clusterwright.model.stack.Stacks;
@@ -71,6 +72,10 @@ public final class FencingPage extends DesignFormPage {
 		devices();
 		methods();
 		sbd(outline.heading("SBD").when(state -> sbd("timeout").isOffered(state.cluster())).holding("sbd").section());
+		outline.heading(FormMessages.fencing_reservations).holding(ReservationSetup.SECTION)
+				.when(state -> !state.effective().reservations().registrations().isEmpty()).section()
+				.choice("key-watchdog", FormMessages.fencing_keyWatchdog, SettingProperty.in(ReservationSetup.SECTION, ReservationSetup.WATCHDOG)
+						.derivedBy((cluster, owner) -> Optional.of(Effective.derived(cluster.reservations().hasWatchdog(), owner, "whether the design manages storage"))));
 	}
 
 	private static boolean isStep(EObject row) {

@@ -40,18 +40,23 @@ import org.clusterwright.core.editing.properties.FeatureProperty;
 import org.clusterwright.core.editing.properties.FormArea;
 import org.clusterwright.core.editing.properties.ParameterRow;
 import org.clusterwright.core.editing.properties.Property;
+import org.clusterwright.core.editing.properties.ReferenceProperty;
 import org.clusterwright.core.editing.properties.SettingProperty;
 import org.clusterwright.core.editing.properties.WordProperty;
 import org.clusterwright.core.editing.properties.WordsProperty;
 import org.clusterwright.dsl.ide.ElementPath;
 import org.clusterwright.model.design.Block;
+import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.design.DesignPackage.Literals;
 import org.clusterwright.model.design.Disk;
+import org.clusterwright.model.design.IscsiTarget;
 import org.clusterwright.model.design.Node;
 import org.clusterwright.model.design.Partition;
 import org.clusterwright.model.design.PercentBase;
 import org.clusterwright.model.design.RaidArray;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.PlannedPartition;
 import org.clusterwright.model.effective.Statements;
@@ -66,6 +71,7 @@ import org.clusterwright.ui.editor.forms.OptionTable;
 import org.clusterwright.ui.editor.forms.Outline;
 import org.clusterwright.ui.editor.forms.OutlineMessages;
 import org.eclipse.emf.ecore.EObject;
+import org.eclipse.emf.ecore.util.EcoreUtil;
 import org.eclipse.jface.viewers.LabelProvider;
 import org.eclipse.jface.window.Window;
 import org.eclipse.osgi.util.NLS;
@@ -102,9 +108,25 @@ public final class StoragePage extends DesignFormPage {
 		arithmetic.fact("end", FormMessages.storage_end, StorageFacts::end);
 		arithmetic.fact("alignment", FormMessages.storage_alignment, StorageFacts::alignment);
 		sums = new CopyText(arithmetic, "sums", 6);
+		targets();
 		outline.actions().button("own", FormMessages.storage_own, e -> e.filter(d -> !without(d).isEmpty()).isPresent(),
 				this::own);
 		Additions.fill(outline);
+	}
+
+	private void targets() {
+		ElementColumn portals = ElementColumn.of(FormMessages.storage_portals, 24, SettingProperty.of(IscsiTargets.PORTALS));
+		outline.heading(FormMessages.storage_targets, IscsiTarget.class).unlessEmpty().table("targets", Additions.NAME, portals);
+		FormSection section = outline.form(FormMessages.storage_target, IscsiTarget.class);
+		section.text("target-name", FormMessages.forms_name, FeatureProperty.name());
+		section.text("iqn", FormMessages.storage_iqn, SettingProperty.of(IscsiTargets.IQN));
+		section.text("portals", FormMessages.storage_portals, SettingProperty.of(IscsiTargets.PORTALS));
+		section.text("chap-user", FormMessages.storage_chapUser, SettingProperty.of(IscsiTargets.USER));
+		section.text("chap-password", FormMessages.storage_chapPassword, SettingProperty.of(IscsiTargets.PASSWORD));
+		section.text("mutual-user", FormMessages.storage_mutualUser, SettingProperty.of(IscsiTargets.MUTUAL + IscsiTargets.USER));
+		section.text("mutual-password", FormMessages.storage_mutualPassword, SettingProperty.of(IscsiTargets.MUTUAL + IscsiTargets.PASSWORD));
+		section.text("ping", FormMessages.storage_ping, SettingProperty.of(IscsiTargets.PING));
+		section.text("timeout", FormMessages.storage_timeout, SettingProperty.of(IscsiTargets.TIMEOUT));
 	}
 
 	@Override
@@ -173,6 +195,8 @@ public final class StoragePage extends DesignFormPage {
 				FeatureProperty.of(DISK__SECTOR_SIZE).derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::sectorSize)));
 		section.text("disk-id", FormMessages.storage_id, SettingProperty.of("id"));
 		section.choice("shared", FormMessages.storage_shared, SettingProperty.of("shared").derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::shared)));
+		section.where(disk -> EcoreUtil.getRootContainer(disk) instanceof Cluster design && Statements.first(design, IscsiTarget.class).isPresent())
+				.choice("target", FormMessages.storage_target, ReferenceProperty.of(Literals.DISK__TARGET));
 		section.text("wwid", FormMessages.storage_wwid, SettingProperty.of("wwid"));
 		section.text("raid-level", FormMessages.storage_raidLevel, new ChildProperty(HARDWARE_RAID, FeatureProperty.required(HARDWARE_RAID__LEVEL), true));
 		section.text("raid-members", FormMessages.storage_raidMembers, new ChildProperty(HARDWARE_RAID, FeatureProperty.of(HARDWARE_RAID__MEMBERS), false));
