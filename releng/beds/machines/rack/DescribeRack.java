@@ -22,6 +22,7 @@ import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNetwork;
 import org.clusterwright.model.effective.EffectiveNic;
 import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.EffectiveTarget;
 import org.clusterwright.model.effective.PlannedDisk;
 import org.clusterwright.model.effective.RequiredPackage;
 import org.clusterwright.model.effective.Settings;
@@ -38,7 +39,13 @@ import org.clusterwright.model.values.Address;
  */
 public final class DescribeRack {
 	record Site(String name, String stack, List<String> packages, List<Network> networks, List<Node> nodes,
-			List<Device> pdus, List<Section> runbook, List<Device> arbiters, long watchdogSeconds) {
+			List<Device> pdus, List<Section> runbook, List<Device> arbiters, long watchdogSeconds,
+			List<Target> targets) {
+	}
+
+	/** An iSCSI target. The name of each portal is its port. */
+	record Target(String name, String iqn, List<Device> portals, List<String> initiators, String user,
+			List<Disk> luns) {
 	}
 
 	/** Networks with the same {@code link} share their cables. */
@@ -100,7 +107,18 @@ public final class DescribeRack {
 				cluster.networks().all().stream().map(this::network).toList(),
 				cluster.nodes().stream().map(this::node).toList(), pdus, runbook(),
 				QuorumDevice.of(cluster).map(this::arbiter).stream().toList(),
-				cluster.stack().sbd(cluster).map(sbd -> sbd.watchdogSeconds()).orElse(0L));
+				cluster.stack().sbd(cluster).map(sbd -> sbd.watchdogSeconds()).orElse(0L),
+				cluster.iscsi().all().stream().map(this::target).toList());
+	}
+
+	private Target target(EffectiveTarget target) {
+		List<Device> portals = target.portals().stream().map(Effective::value)
+				.map(portal -> new Device(String.valueOf(portal.port()), portal.address().toString(),
+						text(wiring.network(portal.address()).map(EffectiveNetwork::name)), "")).toList();
+		return new Target(target.name(), text(target.iqn()), portals,
+				cluster.nodes().stream().map(node -> cluster.iscsi().initiator(node).value()).toList(),
+				text(Settings.text(target.design(), "username")),
+				target.disks().stream().map(disk -> disk(disk, cluster.partitions().common())).toList());
 	}
 
 	private Device arbiter(QuorumDevice device) {
@@ -128,7 +146,8 @@ public final class DescribeRack {
 		return new Node(name, node.uname().value(),
 				cluster.networks().all().stream().map(n -> text(cluster.networks().address(node, n))).toList(),
 				cluster.hardware().nics(node).stream().map(DescribeRack::nic).toList(),
-				layout.disks().stream().map(d -> disk(d, layout)).toList(), bmcs, supplies);
+				layout.disks().stream().filter(d -> cluster.iscsi().of(d).isEmpty()).map(d -> disk(d, layout)).toList(),
+				bmcs, supplies);
 	}
 
 	private static Nic nic(EffectiveNic nic) {

@@ -50,7 +50,8 @@ class Applier:
         waiting = list(design.guests)
         while True:
             try:
-                self.run("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo")
+                self.run("apply", file, folder, "--yes", "--destroy-data", "--allow-delete", "--allow-undo",
+                         *(["--allow-outage"] if self.fences_more(design) else []))
                 return
             except Failure as failure:
                 asked = re.search(r"(\S+) is not ready. Install the guest \S+ there with sh (\S+),", str(failure))
@@ -59,6 +60,12 @@ class Applier:
                     raise
                 waiting.remove(guest)
                 guests.install(self.rack, guest, asked[1])
+
+    def fences_more(self, design: Design) -> bool:
+        """Pacemaker restarts all resources when a device with reservations gets another disk."""
+        lists = [[device.parameters.get("devices") for device in each.of_type("fence_(scsi|mpath)")]
+                 for each in (self.rack.first_design, design)]
+        return lists[0] != lists[1]
 
     def insist(self, verb: str, file: Path, folder: Path, *options: str) -> str:
         return self.repeat(lambda: self.run(verb, file, folder, *options), folder)

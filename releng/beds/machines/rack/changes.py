@@ -4,6 +4,7 @@ import shlex
 from dataclasses import dataclass
 from pathlib import Path
 
+import storage_array
 from cluster import METADATA_STEP, Cluster
 from design import Design, read_bundle
 from host import Failure
@@ -24,6 +25,8 @@ class Change:
 
     def enlarge_disks(self, rack: Rack) -> None:
         """As a RAID controller or a SAN would. The node's kernel is left to notice it."""
+        if self.design.targets:
+            storage_array.provide(rack.consoles[storage_array.ARRAY], self.design)
         for node in (node for node in self.design.nodes if node.name in rack.nodes):
             machine = rack.machines[node.name]
             sizes = {disk.name: disk.sectors * disk.sector_size for disk in node.disks}

@@ -65,6 +65,17 @@ class Device:
 
 
 @dataclass(frozen=True)
+class Target:
+    """An iSCSI target. The name of each portal is its port."""
+    name: str
+    iqn: str
+    portals: list[Device]
+    initiators: list[str]
+    user: str
+    luns: list[Disk]
+
+
+@dataclass(frozen=True)
 class Node:
     name: str
     host_name: str
@@ -126,6 +137,7 @@ class Design:
     guests: list[Guest]
     arbiters: list[Device] = field(default_factory=list)
     watchdog_seconds: int = 0
+    targets: list[Target] = field(default_factory=list)
     # For a site without a repository: the files that each node gets in place of its plain bundle.
     carried: dict[str, list[Path]] = field(default_factory=dict)
 
@@ -158,12 +170,18 @@ def load(file: Path, stack: str | None, folder: Path) -> Design:
     guests = [read_guest(resource, files) for resource in resources if resource.type == "VirtualDomain"]
     return Design(site["name"], site["stack"], site["packages"], [Network(**n) for n in site["networks"]], nodes,
                   [Device(**pdu) for pdu in site["pdus"]], [read_section(section) for section in site["runbook"]],
-                  resources, bundles, guests, [Device(**host) for host in site["arbiters"]], site["watchdogSeconds"])
+                  resources, bundles, guests, [Device(**host) for host in site["arbiters"]], site["watchdogSeconds"],
+                  [Target(t["name"], t["iqn"], [Device(**portal) for portal in t["portals"]], t["initiators"],
+                          t["user"], [read_disk(lun) for lun in t["luns"]]) for t in site["targets"]])
+
+
+def read_disk(disk: dict[str, Any]) -> Disk:
+    return Disk(disk["name"], disk["sectors"], disk["sectorSize"], disk["label"], disk["shared"], disk["wwid"],
+                [Partition(**partition) for partition in disk["installed"]])
 
 
 def read_node(node: dict[str, Any]) -> Node:
-    disks = [Disk(d["name"], d["sectors"], d["sectorSize"], d["label"], d["shared"], d["wwid"],
-                  [Partition(**partition) for partition in d["installed"]]) for d in node["disks"]]
+    disks = [read_disk(disk) for disk in node["disks"]]
     return Node(node["name"], node["hostName"], node["addresses"], [Nic(**nic) for nic in node["nics"]], disks,
                 [Device(**bmc) for bmc in node["bmcs"]], [(s["pdu"], s["outlet"]) for s in node["supplies"]])
 

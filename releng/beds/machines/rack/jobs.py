@@ -106,6 +106,7 @@ def drill(trial: Trial) -> None:
     before = boots(trial)
     operate(trial, "drill", "--allow-outage", "-o", str(trial.folder))
     trial.await_writes()
+    trial.count_resets()
     expect(sorted(trial.rack.fenced) == sorted(trial.rack.nodes), f"it has fenced {trial.rack.fenced}")
     expect(boots(trial) == [count + 1 for count in before], "the nodes have not booted once each")
     expect(trial.workload.active_node(trial.cluster) == trial.active, "the service is not where it began")

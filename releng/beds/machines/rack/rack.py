@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import TypeVar
 
 import disks
+import storage_array
 from clock import Clock
 from console import Console
 from design import Design, Network, Nic, Node
@@ -19,6 +20,7 @@ from host import Failure, run, say
 from image import Image
 from machine import Hardware, Machine
 from network import Switches
+from storage_array import ARRAY
 
 CLIENT = "client"
 NODE_MIB = 1536
@@ -63,6 +65,8 @@ class Rack:
         self.bmcs: dict[str, Bmc] = {}
         for node in design.nodes + ([client_node(design, clients)] if clients or design.arbiters else []):
             self.mount(node)
+        if design.targets:
+            self.mount(storage_array.array_node(design))
         self.pdus: dict[str, Pdu] = {}
         for pdu in design.pdus:
             self.switches.set_reachable(pdu, True)
@@ -118,7 +122,7 @@ class Rack:
         network, address = installer_network(self.design, node)
         nic = next(nic for nic in node.nics if nic.link == network.link)
         installer = f"{node.host_name} {address}/{network.subnet.partition('/')[2]} {nic.mac.lower()}"
-        is_client = node.name == CLIENT
+        is_client = node.name in (CLIENT, ARRAY)
         return Hardware(node.name, CLIENT_MIB if is_client else NODE_MIB, node.nics,
                         disks.drives(node, self.work / "disks"), installer, 2201 + number,
                         CLIENT_OPTIONS if is_client else self.node_options(), self.work, bool(self.design.guests))
@@ -141,10 +145,12 @@ class Rack:
             for drive in machine.hardware.drives:
                 disks.create(drive, self.image, bases)
         self.update_power()
-        if CLIENT in self.machines:
-            self.machines[CLIENT].power_on()
+        for name in self.machines.keys() & {CLIENT, ARRAY}:
+            self.machines[name].power_on()
         in_parallel(Console.wait_until_booted, self.consoles.values())
         in_parallel(lambda console: console.run(START_NIC), self.consoles.values())
+        if ARRAY in self.machines:
+            storage_array.provide(self.consoles[ARRAY], self.design)
 
     def chassis(self, name: str, request: str) -> str:
         machine = self.machines[name]

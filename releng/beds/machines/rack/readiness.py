@@ -2,6 +2,7 @@
 import json
 import re
 from contextlib import suppress
+from typing import Any
 
 from host import Failure
 from jobs import KERNEL_WITHOUT_MODULES, expect
@@ -19,12 +20,16 @@ fi"""
 OPEN_PORTS = "firewall-cmd --reload || nft delete table inet fault"
 
 
-def ask(trial: Trial) -> str:
+def status(trial: Trial) -> Any:
     # A node that is not ready changes the exit code, and so does a probe that is too slow on emulated nodes.
     with suppress(Failure):
         trial.applier.run("status", trial.applier.file, trial.folder, "--json")
     said = (trial.folder / "status.log").read_text().rpartition("$ clusterwright")[2]
-    return json.dumps(json.JSONDecoder().raw_decode(said[said.index("{"):])[0]["readiness"])
+    return json.JSONDecoder().raw_decode(said[said.index("{"):])[0]
+
+
+def ask(trial: Trial) -> str:
+    return json.dumps(status(trial)["readiness"])
 
 
 def ready(trial: Trial) -> None:

@@ -11,6 +11,7 @@ import offline
 import predictions
 import readiness
 import renumbering
+import san_failures
 import site_life
 import site_restore
 import site_visit
@@ -239,7 +240,9 @@ SCENARIOS: dict[str, Callable[[Trial], None]] = {
     "new-disk": jobs.new_disk, "survivor": jobs.survivor, "split-brain": jobs.split_brain, "hang-second": hang_second,
     "raid-member": disk_failures.raid_member, "path": disk_failures.path, "new-volume": new_volume,
     "larger-disk": larger_disk, "life": life.life, "ready": readiness.ready, "offline": offline.offline,
-    "drill": jobs.drill, "renumber": renumbering.renumber, "firmware": firmware.move_and_hang, **AT_SITE,
+    "drill": jobs.drill, "renumber": renumbering.renumber, "firmware": firmware.move_and_hang,
+    "san-path": san_failures.path, "san-hang": san_failures.hang, "san-cut": san_failures.cut,
+    "san-keys": san_failures.keys, "san-drill": san_failures.drill, **AT_SITE,
 }
 
 
@@ -261,6 +264,10 @@ def obstacle(name: str, trial: Trial) -> str:
         return "it has a build of its own, and runs only if it is named"
     if name == "firmware" and not (trial.is_by_apply and any(guest.is_uefi for guest in design.guests)):
         return "it takes a guest with UEFI, and a build by apply"
+    if name.startswith("san-") and not (trial.is_by_apply and design.targets and design.of_type("fence_(scsi|mpath)")):
+        return "it takes iSCSI, fencing by reservations, and a build by apply"
+    if name in ("hang", "unplug") and design.of_type("fence_(scsi|mpath)"):
+        return "a reservation switches no node off; see san-hang"
     if name == "site-move" and not design.guests:
         return "the design has no guest"
     if name == "life" and (design.stack != "debian12" or not design.of_type("pgsql") or trial.applier.site):
