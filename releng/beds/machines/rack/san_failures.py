@@ -105,14 +105,12 @@ def cut(trial: Trial) -> None:
 
 
 def keys(trial: Trial) -> None:
-    """The array forgets all keys. No node resets itself, status tells, and unfencing mends it."""
-    rack = trial.rack
-    console = rack.consoles[trial.active]
-    console.run(shlex.join(["clusterwright-reservations", "release",
-                            *(f"/dev/{lun.name}" for lun in rack.design.targets[0].luns)]))
-    status(trial, "device-unusable")
-    for node in rack.design.nodes:
-        console.run(f"stonith_admin --unfence {node.host_name}", 120)
+    """The array forgets all keys. No node resets itself, and each has itself unfenced."""
+    rack, target = trial.rack, trial.rack.design.targets[0]
+    rack.consoles[trial.active].run(shlex.join(["clusterwright-reservations", "release",
+                                                *(f"/dev/{lun.name}" for lun in target.luns)]))
+    rack.clock.wait_until(lambda: storage_array.registered(rack.consoles[ARRAY]) == set(target.initiators), 120,
+                          "the array has the keys of all nodes again")
     status(trial)
     trial.count_resets()
 

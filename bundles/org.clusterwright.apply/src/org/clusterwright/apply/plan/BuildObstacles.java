@@ -199,8 +199,9 @@ public final class BuildObstacles {
 	private List<String> doubts(String node) {
 		List<String> found = new ArrayList<>(mayGetWatchdog(node) ? watchdog(node) : List.of());
 		state.listed(node, BuildProbe.MISSING_DEVICES, "disk ").stream()
-				.filter(disk -> draft.cluster().iscsi().under(disk).isEmpty()).forEach(disk -> found.add("the SBD disk " + disk
-				+ " is missing. Unless it comes with the design's network or multipath, attach it first."));
+				.filter(disk -> draft.cluster().iscsi().under(disk).isEmpty())
+				.forEach(disk -> found.add("the SBD disk " + disk
+						+ " is missing. Unless it comes with the design's network or multipath, attach it first."));
 		state.listed(node, BuildProbe.OTHER_FIREWALLS, "").forEach(unit -> found.add(unit + " starts beside the "
 				+ "design's firewall, and may block the cluster. To leave it off from the next boot, run: systemctl "
 				+ "disable " + unit));

@@ -155,6 +155,7 @@ public final class ChangePlanner {
 		storage.check();
 		sbd.check(corosync);
 		new ReservationSteps(draft, cib).check();
+		SharedDiskSteps.refuseLostNames(draft);
 		new FileSteps(draft).refuseNewExposure();
 		new AbsentParts(draft).refuseFullStop();
 		hasSteps = !draft.isRefused();

@@ -95,6 +95,7 @@ public record NodeOutages(Draft draft, PredictedCluster forecast) {
 			new StopNode(forecast, name, draft.uname(name)).add(step, StopNode.Sequel.RESTART);
 			change(step, files, all);
 		}
+		SharedDiskSteps.connectBeforeReturn(draft, step, name);
 		new StartNodes(forecast).addReturn(step, name, false, () -> { });
 	}
 

@@ -2,6 +2,7 @@ package org.clusterwright.apply.plan;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ import org.clusterwright.model.text.WordList;
 
 /** A disk is reserved before it gets data, and is released once no fence device has it anymore. */
 final class ReservationSteps {
+	private static final String PARAMETERS = "instance_attributes";
 	private static final String DEVICES = "devices";
 	private static final Duration PATIENCE = Duration.ofMinutes(3);
 
@@ -57,46 +59,52 @@ final class ReservationSteps {
 		}
 	}
 
-	/** The parameters that list the disks of the fence devices with keys, by the devices' IDs. */
-	private static Map<String, CibElement> lists(CibElement cib) {
-		Map<String, CibElement> lists = new TreeMap<>();
+	private static Map<String, CibElement> devices(CibElement cib) {
+		Map<String, CibElement> devices = new TreeMap<>();
 		cib.configuration().all("primitive")
 				.filter(device -> device.isFenceDevice() && AgentNeeds.fencesThrough(device.get("type"), "keys"))
-				.forEach(device -> device.pair("instance_attributes", DEVICES)
-						.ifPresent(pair -> lists.put(device.id(), pair)));
-		return lists;
+				.forEach(device -> devices.put(device.id(), device));
+		return devices;
 	}
 
-	private static List<String> disks(CibElement list) {
-		return List.of(list.get("value").strip().split("[,\\s]+"));
+	private static Optional<String> list(CibElement device) {
+		return device.pair(PARAMETERS, DEVICES).map(pair -> pair.get("value"));
+	}
+
+	private static List<String> listed(CibElement device) {
+		return list(device).map(list -> List.of(list.strip().split("[,\\s]+"))).orElse(List.of());
 	}
 
 	private static List<String> allDisks(CibElement cib) {
-		return lists(cib).values().stream().flatMap(list -> disks(list).stream()).distinct().toList();
+		return devices(cib).values().stream().flatMap(device -> listed(device).stream()).distinct().toList();
 	}
 
-	/** Those that a fence device of the running cluster gets. */
+	/** Those that a fence device of the running cluster gets in its list, which it may not have had. */
 	List<String> newDisks() {
-		Map<String, CibElement> live = lists(cib.live());
+		Map<String, CibElement> live = devices(cib.live());
 		List<String> added = new ArrayList<>();
-		lists(cib.design()).forEach((id, list) -> disks(list).stream()
-				.filter(disk -> live.containsKey(id) && !disks(live.get(id)).contains(disk)).forEach(added::add));
+		devices(cib.design()).forEach((id, device) -> listed(device).stream()
+				.filter(disk -> live.containsKey(id) && !listed(live.get(id)).contains(disk)).forEach(added::add));
 		return draft.isBuild() ? List.of() : added.stream().distinct().toList();
 	}
 
 	/** The disks that leave stay in the list for now, since services may still be on them. */
 	CibElement withNewDisks(CibElement live) {
 		CibElement changed = live.copy();
-		Map<String, CibElement> designed = lists(cib.design());
-		lists(changed).forEach((id, list) -> {
-			if (designed.containsKey(id) && !disks(list).containsAll(disks(designed.get(id)))) {
-				List<String> both = new ArrayList<>(disks(designed.get(id)));
-				boolean keepsAll = both.containsAll(disks(list));
-				disks(list).stream().filter(disk -> !both.contains(disk)).forEach(both::add);
-				list.set("value", keepsAll ? designed.get(id).get("value") : String.join(",", both));
+		Map<String, CibElement> designed = devices(cib.design());
+		devices(changed).forEach((id, device) -> {
+			if (designed.containsKey(id) && !listed(device).containsAll(listed(designed.get(id)))) {
+				Set<String> both = new LinkedHashSet<>(listed(designed.get(id)));
+				boolean keepsAll = !both.addAll(list(device).isPresent() ? listed(device) : earlierDisks());
+				device.setPair(PARAMETERS, DEVICES,
+						keepsAll ? list(designed.get(id)).orElseThrow() : String.join(",", both));
 			}
 		});
 		return changed;
+	}
+
+	private List<String> earlierDisks() {
+		return draft.previous().map(old -> old.cluster().reservations().disks()).orElse(List.of());
 	}
 
 	private boolean hasProgram() {
@@ -108,7 +116,7 @@ final class ReservationSteps {
 		for (String node : hasProgram() ? draft.nodes() : List.<String>of()) {
 			List<String> disks = wanted.of(draft.design().node(node).orElseThrow()).stream()
 					.filter(one -> one.agent().parameter(DEVICES).isPresent())
-					.filter(one -> draft.isBuild() || lists(cib.live()).containsKey(one.device()))
+					.filter(one -> draft.isBuild() || devices(cib.live()).containsKey(one.device()))
 					.flatMap(one -> one.disks().stream()).distinct().toList();
 			if (!disks.isEmpty() && !draft.isOut(node)) {
 				step.await(List.of(node), ReservationFiles.PROGRAM + " check " + Scripts.words(disks),
@@ -123,10 +131,12 @@ final class ReservationSteps {
 	 */
 	void addRelease() {
 		Set<String> gone = new TreeSet<>(allDisks(cib.live()));
-		draft.previous().ifPresent(old -> gone.addAll(old.cluster().reservations().disks()));
+		gone.addAll(earlierDisks());
 		gone.removeAll(wanted.disks());
 		gone.removeAll(allDisks(cib.design()));
-		if (gone.isEmpty() || draft.isBuild() || draft.isSimulated()) {
+		// An agent without a list may find any of them by itself.
+		boolean mayBeUsed = devices(cib.design()).values().stream().anyMatch(device -> list(device).isEmpty());
+		if (gone.isEmpty() || mayBeUsed || draft.isBuild() || draft.isSimulated()) {
 			return;
 		}
 		List<String> holder = draft.members().stream().filter(node -> !draft.isOut(node)).limit(1).toList();

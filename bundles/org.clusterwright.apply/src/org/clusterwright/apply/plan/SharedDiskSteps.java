@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
+import org.clusterwright.apply.nodes.RefusalCode;
+import org.clusterwright.apply.state.Design;
 import org.clusterwright.apply.step.Draft;
 import org.clusterwright.apply.step.FileChange;
 import org.clusterwright.apply.step.FileKind;
@@ -17,7 +20,10 @@ import org.clusterwright.formats.san.ReservationFiles;
 import org.clusterwright.model.catalog.ManagedPart;
 import org.clusterwright.model.effective.Effective;
 import org.clusterwright.model.effective.EffectiveCluster;
+import org.clusterwright.model.effective.EffectiveNode;
+import org.clusterwright.model.effective.IscsiTargets;
 import org.clusterwright.model.effective.PlannedDisk;
+import org.clusterwright.model.effective.Settings;
 
 /**
  * Puts the files for iSCSI and for reservations into effect. New targets, portals and LUNs come while the cluster
@@ -40,7 +46,7 @@ final class SharedDiskSteps {
 	/** After new nodes have taken their files. */
 	SharedDiskSteps(Draft draft) {
 		this.draft = draft;
-		hasTargets = !draft.cluster().iscsi().all().isEmpty() && draft.design().manages(ManagedPart.STORAGE);
+		hasTargets = hasTargets(draft);
 		changing = FileChange.nodes(draft.files(file -> isOfIscsi(file) && !file.isCosmetic() && !file.isRemoved()));
 		isLate = !draft.files(file -> FileSteps.isReadAtBoot(file)
 				&& (file.kind() == FileKind.NETWORK || isOfIscsi(file))).isEmpty();
@@ -49,6 +55,26 @@ final class SharedDiskSteps {
 		removed = draft.take(file -> isOwn(file) && file.isRemoved());
 		files = draft.take(file -> isOwn(file) && !FileSteps.isReadAtBoot(file)
 				|| file.path().equals(MULTIPATH) && namesNewLuns);
+	}
+
+	private static boolean hasTargets(Draft draft) {
+		return !draft.cluster().iscsi().all().isEmpty() && draft.design().manages(ManagedPart.STORAGE);
+	}
+
+	/** Nodes that were connected by hand are known to their target by the names that they have. */
+	static void refuseLostNames(Draft draft) {
+		Optional<EffectiveCluster> earlier = draft.previous().map(Design::cluster)
+				.filter(old -> hasTargets(draft) && !draft.isBuild() && old.iscsi().all().isEmpty());
+		if (earlier.stream().flatMap(old -> old.partitions().common().disks().stream())
+				.noneMatch(disk -> draft.cluster().iscsi().under(disk.device()).isPresent())) {
+			return;
+		}
+		for (EffectiveNode node : draft.cluster().nodes()) {
+			if (Settings.find(node.design(), IscsiTargets.INITIATOR).isEmpty()) {
+				draft.refuse(RefusalCode.UNSUPPORTED, node.name().value() + " would get a new iSCSI name, and lose the "
+						+ "disks that it has. Add 'initiator' to the node, with the name in " + IscsiFiles.INITIATOR + ".");
+			}
+		}
 	}
 
 	private boolean isOfIscsi(FileChange file) {
@@ -173,10 +199,10 @@ final class SharedDiskSteps {
 				: "Log out of the iSCSI portals that have left the design");
 		step.install(targets);
 		if (!draft.isSimulated()) {
-			step.run(Risk.DATA, tidying, "[ ! -x " + IscsiFiles.PROGRAM + " ] || " + IscsiFiles.PROGRAM + " tidy");
 			step.run(Risk.FENCING, nodes(removed, file -> file.path().equals(ReservationFiles.UNIT)),
 					"! systemctl --quiet is-active " + ReservationFiles.WATCHDOG + " || systemctl stop "
 							+ ReservationFiles.WATCHDOG);
+			step.run(Risk.DATA, tidying, ifInstalled("tidy"));
 		}
 		step.install(removed.stream().filter(file -> !targets.contains(file)).toList());
 		step.run(Risk.NONE, nodes(removed, file -> file.kind() == FileKind.UNIT), RELOAD_UNITS);
@@ -184,6 +210,17 @@ final class SharedDiskSteps {
 			step.reload(Risk.DATA, nodes(removed, file -> file.path().startsWith("/etc/multipath")), RECONFIGURE);
 		}
 		step.activated(removed);
+	}
+
+	private static String ifInstalled(String verb) {
+		return "[ ! -x " + IscsiFiles.PROGRAM + " ] || " + IscsiFiles.PROGRAM + " " + verb;
+	}
+
+	/** A login that the target refuses stops a rolling change at its first node, while the others still serve. */
+	static void connectBeforeReturn(Draft draft, StepBuilder step, String node) {
+		if (hasTargets(draft) && !draft.isSimulated()) {
+			step.run(Risk.NONE, List.of(node), ifInstalled("connect"));
+		}
 	}
 
 	private static boolean losesPortal(FileChange file) {

@@ -1,7 +1,8 @@
 #!/usr/bin/python3 -I
 """Looks after the keys that fence_scsi and fence_mpath have registered for this node.
 
-  watch [SECONDS]  be the watchdog: reset this node once it is fenced, or once no disk has answered for so long
+  watch [SECONDS]  be the watchdog: reset this node once its key is gone. Also reset it once no disk has answered
+                   for so long, if it has lost sight of another node meanwhile and so may have been fenced.
   check DISK...    fail unless each disk is reserved, and has this node's key
   release DISK... [--keep DISK...]
                    remove all keys and the reservation from disks that are no longer fenced
@@ -21,11 +22,16 @@ from typing import Optional
 MPATH_STORE = Path("/run/cluster/mpath.devices")
 SCSI_STORES = (Path("/run/cluster/fence_scsi"), Path("/run/cluster"))
 BLOCK = Path("/sys/class/block")
+PROCESSES = Path("/proc")
 SYSRQ = Path("/proc/sysrq-trigger")
 QUERY_SECONDS = 3
 PAUSE_SECONDS = 1.0
-# fence_scsi notes its key, and then may remove and register it again.
-UNFENCING_SECONDS = 10
+# While fence_scsi fences or unfences, it may remove this node's own key and register it again.
+AGENT_SECONDS = 5.0
+CONFIRM_SECONDS = 0.25
+MEMBERS_SECONDS = 10.0
+# By then every node has seen that a disk has no keys, and does not take its own lack of one for a fencing.
+REPAIR_SECONDS = 10.0
 UNIT_ATTENTION = 6
 
 
@@ -54,7 +60,7 @@ def paths(disk: str) -> list[str]:
     return [] if text_of(BLOCK / name / "device/state").strip() not in ("", "running") else [f"/dev/{name}"]
 
 
-def sg_persist(disk: str, *words: str) -> Optional[str]:
+def sg_persist(disk: str, *words: str, seconds: float = QUERY_SECONDS) -> Optional[str]:
     """The output for the first path that takes the command."""
     for path in paths(disk):
         # After a change of the keys, a path answers its next commands only with that news.
@@ -62,7 +68,7 @@ def sg_persist(disk: str, *words: str) -> Optional[str]:
             process = subprocess.Popen(["sg_persist", "--no-inquiry", *words, "--device", path], text=True,
                                        stdout=subprocess.PIPE, stderr=subprocess.DEVNULL)
             try:
-                output = process.communicate(timeout=QUERY_SECONDS)[0]
+                output = process.communicate(timeout=seconds)[0]
             except subprocess.TimeoutExpired:
                 # It ends only once the kernel has given the path up.
                 process.kill()
@@ -74,15 +80,24 @@ def sg_persist(disk: str, *words: str) -> Optional[str]:
     return None
 
 
-def registered(disk: str) -> Optional[set[int]]:
+def registered(disk: str, seconds: float = QUERY_SECONDS) -> Optional[set[int]]:
     """None if no path answers."""
-    output = sg_persist(disk, "--readonly", "--in", "--read-keys")
+    output = sg_persist(disk, "--readonly", "--in", "--read-keys", seconds=seconds)
     return None if output is None else {int(key, 16) for key in re.findall(r"(?m)^\s+0x([0-9a-f]+)\s*$", output)}
 
 
-def is_unfencing() -> bool:
-    files = [store.with_suffix(".key") for store in SCSI_STORES]
-    return any(file.exists() and 0 <= time.time() - file.stat().st_mtime < UNFENCING_SECONDS for file in files)
+def is_agent_running() -> bool:
+    return any(text_of(name) == "fence_scsi\n" for name in PROCESSES.glob("[0-9]*/comm"))
+
+
+def ask(*command: str) -> Optional[list[str]]:
+    """The words of the output, which are none if the command fails. None if it does not answer."""
+    try:
+        done = subprocess.run(command, text=True, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
+                              timeout=QUERY_SECONDS)
+    except (OSError, subprocess.TimeoutExpired):
+        return None
+    return [] if done.returncode else done.stdout.split()
 
 
 class Watchdog:
@@ -91,33 +106,81 @@ class Watchdog:
         # A key that was gone before the cluster started here is no reason: the node has yet to be unfenced.
         self.seen: set[tuple[str, int]] = set()
         self.answered = time.monotonic()
+        self.rounds = 0
+        # Since when its key is missing beside those of others, and since when a disk has no key at all.
+        self.lost: Optional[float] = None
+        self.forgotten: Optional[float] = None
+        self.members: set[str] = set()
+        self.members_read = -MEMBERS_SECONDS
+
+    def find_key(self) -> str:
+        """Is "there" at the first disk that has it, or else "gone" or "unknown". The disks take turns as the first."""
+        pairs = list(own_keys().items())
+        first = self.rounds % max(len(pairs), 1)
+        self.rounds += 1
+        # A slow array is not a silent one.
+        is_late = time.monotonic() - self.answered > self.patience / 2
+        state = "unknown"
+        for pair in pairs[first:] + pairs[:first]:
+            keys = registered(pair[0], QUERY_SECONDS * (5 if is_late else 1))
+            if keys is None:
+                continue
+            self.answered = time.monotonic()
+            if pair[1] in keys:
+                self.seen.add(pair)
+                return "there"
+            if pair in self.seen and keys:
+                state = "gone"
+            elif pair in self.seen:
+                self.seen.remove(pair)
+                self.forgotten = self.answered
+        return state
+
+    def note_members(self) -> None:
+        if time.monotonic() - self.members_read >= MEMBERS_SECONDS:
+            members = ask("crm_node", "--partition")
+            self.members_read = time.monotonic()
+            self.members = set(members or [])
+
+    def is_cut_off(self) -> bool:
+        """Whether it has lost a member since it last saw its key. Pacemaker also ends when it hears of its fencing."""
+        members = ask("crm_node", "--partition")
+        return members is not None and not self.members <= set(members)
 
     def look(self) -> str:
         """Why the node must be reset, or nothing."""
-        lost = []
-        for disk, key in own_keys().items():
-            keys = registered(disk)
-            if keys is not None:
-                self.answered = time.monotonic()
-            if keys and key in keys:
-                self.seen.add((disk, key))
-                return ""
-            # Without any key, the array has forgotten them or they were released, and every node can write.
-            if keys and (disk, key) in self.seen:
-                lost.append(disk)
-        if lost and not is_unfencing():
-            return f"this node is fenced: its key is gone from {lost[0]}"
-        if self.seen and time.monotonic() - self.answered > self.patience:
-            return f"no shared disk has answered for {self.patience:.0f} s, so this node may be fenced"
+        state = self.find_key()
+        now = time.monotonic()
+        if state == "gone":
+            self.lost = self.lost or now
+            is_sure = now - self.lost >= (AGENT_SECONDS if is_agent_running() else CONFIRM_SECONDS)
+            return "this node is fenced: its key is gone" if is_sure else ""
+        self.lost = None
+        if state == "there":
+            self.note_members()
+        elif self.seen and now - self.answered > self.patience and self.is_cut_off():
+            return f"no shared disk has answered for {self.patience:.0f} s, and this node may be fenced"
+        elif self.forgotten and self.is_cut_off():
+            return "the disks have no keys, so a node that has left may still write to them"
+        if self.forgotten and now - self.forgotten >= REPAIR_SECONDS:
+            self.forgotten = None
+            unfence()
         return ""
 
     def watch(self) -> None:
         while True:
             began = time.monotonic()
-            if self.look() and (reason := self.look()):
+            if reason := self.look():
                 reset(reason)
             # A node that wakes from a hang must find out before the others see it again, and unfence it.
-            time.sleep(PAUSE_SECONDS if self.answered >= began else PAUSE_SECONDS / 4)
+            time.sleep(PAUSE_SECONDS if self.answered >= began and not self.lost else CONFIRM_SECONDS)
+
+
+def unfence() -> None:
+    """An array may forget all keys when it restarts. The agents would then call any node fenced, and do nothing."""
+    print("<4>A shared disk has lost all of its keys. Asking the cluster to unfence this node.", flush=True)
+    for name in ask("crm_node", "--name") or []:
+        subprocess.Popen(["stonith_admin", "--unfence", name])
 
 
 def reset(reason: str) -> None:
@@ -150,13 +213,17 @@ def identities(disk: str) -> set[str]:
 def release(disks: list[str], kept: list[str]) -> None:
     """A reservation outlasts its cluster, and locks out each node that comes back with a new session."""
     for disk in filter(os.path.exists, disks):
-        if identities(disk) & set().union(*map(identities, kept)) or registered(disk) == set():
+        if identities(disk) & set().union(*map(identities, kept)) or (keys := registered(disk)) == set():
             continue
-        # Only a path with a key may clear them.
-        key = f"{own_keys().get(disk, 1):x}"
-        if sg_persist(disk, "--out", "--clear", f"--param-rk={key}") is None:
-            sg_persist(disk, "--out", "--register-ignore", f"--param-sark={key}")
-            sg_persist(disk, "--out", "--clear", f"--param-rk={key}")
+        own = set(own_keys().values()) & (keys or set())
+        if keys and not own:
+            print(f"The keys on {disk} stay, because none is this node's: another cluster may have the disk now.")
+            continue
+        for key in own:
+            # Only a path with a key may clear them.
+            if sg_persist(disk, "--out", "--clear", f"--param-rk={key:x}") is None:
+                sg_persist(disk, "--out", "--register-ignore", f"--param-sark={key:x}")
+                sg_persist(disk, "--out", "--clear", f"--param-rk={key:x}")
         if registered(disk) != set():
             sys.exit(f"the keys on {disk} could not be removed")
 

@@ -43,8 +43,8 @@ public record ReservationSetup(List<Registration> registrations, boolean hasWatc
 	}
 
 	/**
-	 * The seconds after which the watchdog also resets a node that none of its disks answers, and that therefore cannot
-	 * tell whether it is fenced. Its I/O has failed by then. That is known only of iSCSI; elsewhere it waits forever.
+	 * The seconds after which the watchdog also resets a node that has lost a member, and that cannot ask any disk
+	 * whether it is fenced. Its I/O has failed by then. That is known only of iSCSI; elsewhere it waits forever.
 	 */
 	public OptionalLong silenceSeconds(IscsiTargets iscsi) {
 		List<Optional<EffectiveTarget>> targets = disks().stream()

@@ -231,6 +231,8 @@ final class Attempt {
 			} else if (PingedTargets.isPinged(path.call())) {
 				assumptions.add("The fence device " + path.name() + " can log in to " + victim.name().value()
 						+ " and reboot it.");
+			} else if (path.call().goesThrough("keys")) {
+				assumptions.add("The shared disks support SCSI-3 persistent reservations, and have the nodes' keys.");
 			} else if (path.call().goesThrough("cloud")) {
 				assumptions.add("The cloud's API answers, and stops " + victim.name().value()
 						+ ". That can take minutes.");

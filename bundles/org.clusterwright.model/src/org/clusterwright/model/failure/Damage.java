@@ -53,9 +53,6 @@ final class Damage {
 					.forEach(d -> timeline.weaken(0, Topic.STORAGE, "RAID " + d + " of " + node.name().value() + " runs degraded", node.design()));
 		}
 		cluster.iscsi().all().forEach(target -> paths(rack, target));
-		tell(n -> rack.isPowered(n) && !rack.has(Part.Kind.NODE, n.design()) && rack.isResetForSilence(n), nodes -> timeline.add(0, Topic.STORAGE,
-				Phrases.nodes(nodes) + Phrases.verb(nodes, "is", "are") + " reset by the watchdog after " + cluster.reservations().silenceSeconds(cluster.iscsi()).orElseThrow()
-						+ " s without the shared disks; all that follows is that much later", nodes.getFirst().design()));
 		Map<String, List<EffectiveBond>> standby = new LinkedHashMap<>();
 		cluster.networks().all().forEach(n -> links(rack, n, standby));
 		standby.forEach((nodes, bonds) -> timeline.weaken(0, Topic.NETWORK, Phrases.listed(bonds.stream().map(b -> b.name().value())) + " of " + nodes

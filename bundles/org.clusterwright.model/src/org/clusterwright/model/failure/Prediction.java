@@ -33,8 +33,7 @@ public record Prediction(List<Part> failed, Verdict verdict, String summary, Rac
 	public boolean mayTakeLonger() {
 		return fences.stream().flatMap(fence -> Attempt.methods(rack.cluster(), fence.victim()).stream())
 				.flatMap(method -> method.calls().stream()).anyMatch(call -> call.goesThrough("cloud"))
-				|| failed.stream().flatMap(p -> p.node().stream()).anyMatch(rack.disks()::isSystemLost)
-				|| rack.cluster().nodes().stream().anyMatch(rack::isResetForSilence);
+				|| failed.stream().flatMap(p -> p.node().stream()).anyMatch(rack.disks()::isSystemLost);
 	}
 
 	/** Whether it says nothing of fencing, DRBD and services, because the import lacked the file that has fencing. */

@@ -110,13 +110,7 @@ public final class Rack {
 
 	/** Whether it has power, a working kernel and its system disk. */
 	public boolean isRunning(EffectiveNode node) {
-		return running.computeIfAbsent(node, n -> isPowered(n) && !has(Kind.NODE, n.design()) && !disks.isSystemLost(n) && !isResetForSilence(n));
-	}
-
-	/** Whether its watchdog resets it, because none of the disks with its reservation key answers. */
-	boolean isResetForSilence(EffectiveNode node) {
-		return !cluster.iscsi().all().isEmpty() && disks.isHit(node) && cluster.reservations().silenceSeconds(cluster.iscsi()).isPresent()
-				&& cluster.reservations().disks().stream().allMatch(disk -> disks.isLost(node, disk));
+		return running.computeIfAbsent(node, n -> isPowered(n) && !has(Kind.NODE, n.design()) && !disks.isSystemLost(n));
 	}
 
 	/** How many portals of a target a node reaches, whatever the state of the node itself. */

@@ -1,6 +1,7 @@
 package org.clusterwright.model.failure;
 
 import java.util.List;
+import java.util.OptionalLong;
 
 import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
@@ -27,9 +28,18 @@ record StorageFencing(EffectiveCluster cluster, Rack rack, Workloads workloads, 
 		}
 		String name = victim.name().value();
 		long at = attempt.hits.get(victim) + ReservationSetup.RESET_SECONDS * 1000;
-		if (cluster.reservations().hasWatchdog() && calls.stream().anyMatch(call -> call.goesThrough("keys"))) {
+		ReservationSetup setup = cluster.reservations();
+		boolean isWatched = setup.hasWatchdog() && calls.stream().anyMatch(call -> call.goesThrough("keys"));
+		boolean isBlind = !setup.disks().isEmpty()
+				&& setup.disks().stream().allMatch(disk -> rack.disks().isLost(victim, disk));
+		OptionalLong silence = setup.silenceSeconds(cluster.iscsi());
+		if (isWatched && !isBlind) {
 			timeline.add(at, Topic.FENCING, "The watchdog of " + name + " finds its key gone, and resets it",
 					victim.design());
+			return;
+		} else if (isWatched && silence.isPresent()) {
+			timeline.add(Math.max(at, silence.getAsLong() * 1000), Topic.FENCING, "The watchdog of " + name
+					+ " has had no answer from the shared disks, and resets it", victim.design());
 			return;
 		}
 		timeline.add(at, Topic.FENCING, name + " goes on running without its shared disks: no watchdog resets it",

@@ -38,7 +38,7 @@ class ManualSnippetsTest {
 			"disk", "array", "drbd", "volume-group", "guest", "failover-domain", "define", "service", "vm", "raw",
 			"option", "flag", "method", "call", "partition", "resource", "volume", "member", "primitive", "group",
 			"clone", "promotable", "order", "colocation", "location", "property", "meta", "params", "op", "configure",
-			"silence", "repository");
+			"silence", "repository", "iscsi");
 	/** The manual names these kinds of statements by their first words. */
 	private static final Set<String> HEADS = Set.of("raw /etc/netplan", "raw libvirt at", "raw libvirt at devices",
 			"configure cib", "configure corosync");

@@ -29,11 +29,13 @@ class PackageNamesTest {
 			    network a 10.1.0.0/24 on bond0 bridge br0 cluster { dns 10.1.0.9 }
 			    network b 10.2.0.0/24 vlan 2 on bond0 ring1
 			    bond bond0
-			    node n1 id 1 { nic eno1 in bond0 { ethtool "autoneg on" } }
+			    fence-device keys agent fence_scsi
+			    node n1 id 1 { nic eno1 in bond0 { ethtool "autoneg on" }  method keys { call keys } }
 			    node n2 id 2 { nic eno1 in bond0 }
 			    disk sdb size 10GiB { partition 1 1GiB  partition 2 1GiB  partition 3 rest }
 			    array md0 level 1 of sdb1, sdb2
 			    volume-group san on /dev/mapper/mpatha
+			    iscsi array { }
 			    drbd { version %s  dual-primary  resource r0 on sdb3 }
 			    volume-group vg on r0 { volume g 1GiB gfs2 g mount /g  volume x 1GiB fs xfs }
 			    guest vm1 { firmware uefi  tpm yes  image 1GiB }

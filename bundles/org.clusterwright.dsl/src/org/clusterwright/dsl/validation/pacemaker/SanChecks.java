@@ -14,6 +14,7 @@ import org.clusterwright.model.catalog.StackFamily;
 import org.clusterwright.model.constraints.CibResource;
 import org.clusterwright.model.constraints.ResourceGraph;
 import org.clusterwright.model.design.Cluster;
+import org.clusterwright.model.effective.DeviceNames;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveNode;
 import org.clusterwright.model.effective.EffectiveTarget;
@@ -77,6 +78,11 @@ public class SanChecks extends ResultChecks {
 					&& !isWritten) {
 				unsound(one, severity, "works only on multipath disks, and " + disk + " is none. Use fence_scsi");
 			}
+		}
+		if (one.agent().has("key", "generated")
+				&& one.disks().stream().anyMatch(disk -> DeviceNames.mapName(disk).isPresent())) {
+			unsound(one, Severity.INFO, "may be unable to fence while a path is down, as on Debian 13. For multipath "
+					+ "disks, prefer fence_mpath");
 		}
 	}
 

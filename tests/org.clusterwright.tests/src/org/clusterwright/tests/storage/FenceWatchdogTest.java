@@ -1,0 +1,107 @@
+package org.clusterwright.tests.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.clusterwright.formats.san.ReservationFiles;
+import org.clusterwright.model.text.DataLines;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The nodes' watchdog, with a clock that the test sets and stand-ins for the programs that it asks. */
+@StartsPrograms
+class FenceWatchdogTest {
+	/** Each word is a second: the keys on the disk or "silent", then the members, then "agent" if that runs. */
+	private static final String DRIVER = """
+			import sys, types, program
+			clock = [100.0]
+			program.time = types.SimpleNamespace(monotonic=lambda: clock[0])
+			program.unfence = lambda: print("unfence at", second)
+			watchdog = program.Watchdog(20)
+			for second, word in enumerate(sys.argv[1:]):
+			    keys, members, agent = (word + "/").split("/")[:3]
+			    for name, text in ("keys", keys), ("members", members), ("proc/1/comm", agent and "fence_scsi"):
+			        with open(name, "w") as file:
+			            print(text.replace(",", " "), file=file)
+			    if watchdog.look():
+			        print("reset at", second)
+			        break
+			    clock[0] += 1
+			""";
+	private static final String SG_PERSIST = """
+			#!/bin/sh
+			case "$*" in *--clear*) : > keys; exit 0 ;; esac
+			read -r keys < keys
+			[ "$keys" != silent ] || exit 99
+			echo "  PR generation=0x4, registered reservation keys follow:"
+			for key in $keys; do echo "    0x$key"; done
+			""";
+
+	@TempDir
+	Path folder;
+
+	private void write(String name, String text) throws IOException {
+		Files.createDirectories(folder.resolve(name).getParent());
+		assertTrue(Files.writeString(folder.resolve(name), text).toFile().setExecutable(true));
+	}
+
+	@BeforeEach
+	void makeNode() throws IOException {
+		write("program.py", DataLines.text(ReservationFiles.class, "reservations.py")
+				.replaceAll("Path\\(\"/(run|proc|sys)", "Path(\"" + folder + "/$1"));
+		write("run/cluster/mpath.devices", "/dev/null\t1\n");
+		write("proc/1/comm", "");
+		write("bin/sg_persist", SG_PERSIST);
+		write("bin/crm_node", "#!/bin/sh\nread -r members < members\necho \"$members\"\n");
+	}
+
+	private String python(List<String> words) {
+		return Tool.run(folder, Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH")), "",
+				Stream.concat(Stream.of("python3", "-B"), words.stream()).toArray(String[]::new)).assertOk().output()
+				.strip();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			fenced                     | 1,2/a,b     2/a,b*3                 | reset at 2
+			not yet unfenced           | 2/a,b*3     1,2/a,b                 | ''
+			fencing the other          | 1,2/a,b     2/a/agent*4    1/a      | ''
+			fenced while fencing       | 1,2/a,b     2/a/agent*9             | reset at 6
+			a moment without its key   | 1,2/a,b     2/a,b   1,2/a,b  2/a,b  | ''
+			the array is down          | 1,2/a,b     silent/a,b*25           | ''
+			cut off from everything    | 1,2/a,b     silent/a*25             | reset at 21
+			Pacemaker has ended        | 1,2/a,b     silent/*25              | reset at 21
+			alone before the silence   | 1/a         silent/a*25             | ''
+			the array forgets          | 1,2/a,b     /a,b*5    2/a,b*20      | unfence at 11
+			it forgets during a split  | 1,2/a,b     /a*2                    | reset at 1
+			""")
+	void onlyANodeThatMayBeFencedIsReset(String situation, String seconds, String expected) {
+		List<String> words = new ArrayList<>(List.of("-c", DRIVER));
+		for (String word : seconds.split(" +")) {
+			String[] repeated = (word + "*1").split("\\*");
+			words.addAll(Collections.nCopies(Integer.parseInt(repeated[1]), repeated[0]));
+		}
+		assertEquals(expected, python(words), situation);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1 2, /dev/null, ''", "7 8, /dev/null, 7 8", "1 2, /dev/null --keep /dev/null, 1 2" })
+	void onlyTheClustersOwnReservationIsReleased(String keys, String disks, String left) throws IOException {
+		write("keys", keys + "\n");
+		python(List.of(("program.py release " + disks).split(" ")));
+		assertEquals(left, Files.readString(folder.resolve("keys")).strip());
+	}
+}
