@@ -72,7 +72,8 @@ final class SharedDiskSteps {
 		for (EffectiveNode node : draft.cluster().nodes()) {
 			if (Settings.find(node.design(), IscsiTargets.INITIATOR).isEmpty()) {
 				draft.refuse(RefusalCode.UNSUPPORTED, node.name().value() + " would get a new iSCSI name, and lose the "
-						+ "disks that it has. Add 'initiator' to the node, with the name in " + IscsiFiles.INITIATOR + ".");
+						+ "disks that it has. Add 'initiator' to the node, with the name in " + IscsiFiles.INITIATOR
+						+ ".");
 			}
 		}
 	}

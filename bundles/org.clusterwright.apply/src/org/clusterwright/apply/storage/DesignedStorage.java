@@ -75,7 +75,8 @@ public final class DesignedStorage {
 		for (String path : StorageProbe.devices(old, node)) {
 			// Nobody but the change has a node look at an iSCSI disk again.
 			Optional<Long> wholeDisk = wanted.device(path).filter(_ -> old.iscsi().under(path).isEmpty())
-					.filter(device -> device.design() instanceof Disk).flatMap(BlockDevice::bytes).map(Effective::value);
+					.filter(device -> device.design() instanceof Disk).flatMap(BlockDevice::bytes)
+					.map(Effective::value);
 			wholeDisk.or(() -> bytes(path))
 					.ifPresent(bytes -> lines.add(words("device", path, kernelPath(path), bytes, content(path))));
 		}

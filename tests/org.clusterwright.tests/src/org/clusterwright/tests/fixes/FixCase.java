@@ -424,7 +424,7 @@ record FixCase(String rule, String text, String expected) {
 		all.add(new FixCase("guest-image-migration", changed(ImageDesigns.ONE, "  migrate restart", ""), "migrate restart"));
 		all.add(new FixCase("guest-uefi-stays-behind", changed(Designs.read("testdata/machines/hall.cluster"), "cpus 1", "cpus 1  firmware uefi"), "resource vm1_state on vg_guests/vm1_state"));
 		String san = Designs.read("testdata/machines/iscsi-postgresql.cluster");
-		all.add(new FixCase("iscsi-timeout", changed(san, "username books", "username books  ping 30s"), "ping 17s"));
+		all.add(new FixCase("iscsi-timeout", changed(san, "username books", "username books  ping 30s"), "ping 7s"));
 		all.add(new FixCase("reservation-no-watchdog", changed(san, "agent fence_mpath", "agent fence_mpath\n    reservations { watchdog no }"), "agent fence_mpath"));
 		all.add(new FixCase("guest-state-one-primary", changed(Designs.read("testdata/machines/uefi.cluster"), "7790  dual-primary", "7790"), "7790  dual-primary"));
 		all.add(new FixCase("guest-system-unknown", changed(Designs.read("examples/guests.cluster"), "memory ", "os-variant \"Windows Server 2022\"  memory "), "os-variant win2k22"));

@@ -112,7 +112,7 @@ class NewDesignTest {
 			"direct=both ntp=192.168.10.2,ntp.example.com mail=ops@example.com relay=mx.example.com", "networks=2 direct=cluster second-link=lan stack=rhcs3 ntp=192.168.10.2",
 			"guests=3 guest.2.vlan=30 guest.3.vlan=30 firmware=uefi guest.1.os=win11", "guest.1.vlan=30 net.lan.on=nic live-migration=no stack=debian12", "template=nfs protocols=smb", "template=nfs protocols=both stack=rhcs3",
 			"template=nfs protocols=both storage=san lun-use=lvm pdus=0 bmc-only=sbd nodes=3", "template=gfs2 storage=san pdus=0 bmc-only=sbd", "template=mariadb storage=san lun-use=lvm stack=debian12",
-			"template=postgresql storage=iscsi networks=4 lun-use=lvm pdus=0 bmc-only=reservations", "template=gfs2 storage=iscsi pdus=0 bmc-only=sbd",
+			"template=postgresql storage=iscsi networks=4 lun-use=lvm pdus=0 bmc-only=reservations wwid=36001405a", "template=gfs2 storage=iscsi pdus=0 bmc-only=sbd wwid=36001405a sbd-wwid=36001405b",
 			"node.1.2.outlet=none node.2.1.outlet=none bmc-passwords=own", "bond-mode=802.3ad bond-scope=lan", "stack=rhcs3 bmc-passwords=own",
 			"template=postgresql also=custom other-disk=/dev/sdc other-size=200GB tcp-ports2=6661,8443 packages2=mirth allowed2=10.1.0.0/16 mount-options=noatime",
 			"template=custom also=custom", "template=nfs storage=san lun-use=lvm also=postgresql ping=yes", "template=mariadb storage=san also=stateless", "ping=yes", "template=qnetd delay=yes survivor=2 workload=nfs also=stateless after=yes", "template=nfs also=mariadb after=yes stack=rhcs3", "template=gfs2 storage=nfs stack=debian13 networks=2", "template=nfs protocols=both export=/srv/files/home,/srv/files/groups clients=10.1.0.0/16,10.2.0.0/16(ro)",

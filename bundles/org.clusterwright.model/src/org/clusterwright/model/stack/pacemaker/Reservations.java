@@ -68,7 +68,8 @@ final class Reservations {
 		Optional<String> key = resource.parameter("key");
 		if (key.isEmpty()) {
 			key = resource.needs().has("key", "plug")
-					? resource.parameter("plug").or(() -> device.plug(node.uname().value())) : generated(resource, node);
+					? resource.parameter("plug").or(() -> device.plug(node.uname().value()))
+					: generated(resource, node);
 		}
 		return key.map(KEY::matcher).filter(Matcher::matches).map(digits -> Effective.derived(
 				digits.group(1).toLowerCase(Locale.ROOT), resource.element().origin().element(),
