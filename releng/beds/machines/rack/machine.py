@@ -167,7 +167,8 @@ class Machine:
     def listen(self, process: "subprocess.Popen[str]", answers: "queue.Queue[dict[str, Any]]") -> None:
         reset = False
         for line in process.stdout or []:
-            message = json.loads(line) if line.endswith("\n") else {}
+            # When one of its assertions fails, QEMU prints other text here too.
+            message = json.loads(line) if line.startswith("{") and line.endswith("\n") else {}
             if "return" in message or "error" in message:
                 answers.put(message)
             reset |= message.get("event") == "SHUTDOWN" and message["data"]["reason"] == "guest-reset"
