@@ -372,6 +372,8 @@ public final class FormMessages extends NLS {
 	public static String storage_target;
 	public static String storage_iqn;
 	public static String storage_portals;
+	public static String storage_portalList;
+	public static String storage_onTarget;
 	public static String storage_chapUser;
 	public static String storage_chapPassword;
 	public static String storage_mutualUser;

@@ -120,7 +120,7 @@ public final class StoragePage extends DesignFormPage {
 		FormSection section = outline.form(FormMessages.storage_target, IscsiTarget.class);
 		section.text("target-name", FormMessages.forms_name, FeatureProperty.name());
 		section.text("iqn", FormMessages.storage_iqn, SettingProperty.of(IscsiTargets.IQN));
-		section.text("portals", FormMessages.storage_portals, SettingProperty.of(IscsiTargets.PORTALS));
+		section.text("portals", FormMessages.storage_portalList, SettingProperty.of(IscsiTargets.PORTALS));
 		section.text("chap-user", FormMessages.storage_chapUser, SettingProperty.of(IscsiTargets.USER));
 		section.text("chap-password", FormMessages.storage_chapPassword, SettingProperty.of(IscsiTargets.PASSWORD));
 		section.text("mutual-user", FormMessages.storage_mutualUser, SettingProperty.of(IscsiTargets.MUTUAL + IscsiTargets.USER));
@@ -196,7 +196,7 @@ public final class StoragePage extends DesignFormPage {
 		section.text("disk-id", FormMessages.storage_id, SettingProperty.of("id"));
 		section.choice("shared", FormMessages.storage_shared, SettingProperty.of("shared").derivedBy((c, o) -> StorageFacts.planned(c, o).map(PlannedDisk::shared)));
 		section.where(disk -> EcoreUtil.getRootContainer(disk) instanceof Cluster design && Statements.first(design, IscsiTarget.class).isPresent())
-				.choice("target", FormMessages.storage_target, ReferenceProperty.of(Literals.DISK__TARGET));
+				.choice("target", FormMessages.storage_onTarget, ReferenceProperty.of(Literals.DISK__TARGET));
 		section.text("wwid", FormMessages.storage_wwid, SettingProperty.of("wwid"));
 		section.text("raid-level", FormMessages.storage_raidLevel, new ChildProperty(HARDWARE_RAID, FeatureProperty.required(HARDWARE_RAID__LEVEL), true));
 		section.text("raid-members", FormMessages.storage_raidMembers, new ChildProperty(HARDWARE_RAID, FeatureProperty.of(HARDWARE_RAID__MEMBERS), false));
