@@ -24,9 +24,9 @@ public final class ReadinessScript {
 	public static final String NAME = "ready.sh";
 	/** Each comes after those that it imports. */
 	private static final List<String> MODULES = List.of("base", "secrets", "trust", "run", "cib", "inquiry", "files",
-			"firewall", "network", "servers", "apache", "databases", "guests", "storage", "unknown", "units", "agents",
-			"certificates", "surroundings", "packages", "kernel", "routes", "machine", "fencing", "boot", "saved",
-			"failure", "clients", "verdict", "main");
+			"firewall", "network", "servers", "apache", "databases", "guests", "reservations", "storage", "unknown",
+			"units", "agents", "certificates", "surroundings", "packages", "kernel", "routes", "machine", "fencing",
+			"boot", "saved", "failure", "clients", "verdict", "main");
 	private static final Set<String> FACTS = Set.of("is", "makes", "uses", "clients", "program", "bring", "unit",
 			"config", "reads", "data-port", "key", "key-store");
 	/** EL8 has Python only for its own tools. */
