@@ -231,6 +231,8 @@ final class Attempt {
 			} else if (PingedTargets.isPinged(path.call())) {
 				assumptions.add("The fence device " + path.name() + " can log in to " + victim.name().value()
 						+ " and reboot it.");
+			} else if (rack.mayLackPath(by, path.call())) {
+				unknowns.add("Some versions of the agent of " + path.name() + " cannot fence while a path to a disk is down.");
 			} else if (path.call().goesThrough("keys")) {
 				assumptions.add("The shared disks support SCSI-3 persistent reservations, and have the nodes' keys.");
 			} else if (path.call().goesThrough("cloud")) {

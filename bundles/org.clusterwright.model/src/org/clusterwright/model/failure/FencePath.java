@@ -81,7 +81,7 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 	/** Whether the call succeeds when a node makes it. */
 	public boolean works(Rack rack, EffectiveNode from) {
 		if (useless || !rack.isRunning(from) || rack.failedHypervisor(call).isPresent()
-				|| rack.lacksSbdDisks(from, call) || rack.lacksReservedDisks(from, call)) {
+				|| rack.lacksSbdDisks(from, call) || rack.lacksReservedDisks(from, call) || rack.lacksPath(from, call)) {
 			return false;
 		}
 		if (PingedTargets.isPinged(call)) {
@@ -118,6 +118,9 @@ public record FencePath(EffectiveFenceCall call, String name, Optional<Plugged> 
 		}
 		if (rack.lacksReservedDisks(from, call)) {
 			return from.name().value() + " cannot reach all disks of " + name;
+		}
+		if (rack.lacksPath(from, call)) {
+			return name + " needs every path to its disks, and " + from.name().value() + " has lost one";
 		}
 		if (rack.lacksSbdDisks(from, call)) {
 			return from.name().value() + " cannot write to the SBD disks";

@@ -21,6 +21,7 @@ import org.clusterwright.model.design.Plugged;
 import org.clusterwright.model.design.Psu;
 import org.clusterwright.model.design.Switch;
 import org.clusterwright.model.effective.AddressOwners;
+import org.clusterwright.model.effective.AgentNeeds;
 import org.clusterwright.model.effective.EffectiveCluster;
 import org.clusterwright.model.effective.EffectiveFenceCall;
 import org.clusterwright.model.effective.EffectiveNetwork;
@@ -126,8 +127,27 @@ public final class Rack {
 
 	/** Whether a call cannot remove a key, which it must do on every disk. */
 	boolean lacksReservedDisks(EffectiveNode from, EffectiveFenceCall call) {
-		return call.goesThrough("keys") && call.parameter("devices").stream().flatMap(list -> Stream.of(list.value().value().strip().split("[,\\s]+")))
-				.anyMatch(disk -> disks.isLost(from, disk));
+		return reservedDisks(call).anyMatch(disk -> disks.isLost(from, disk));
+	}
+
+	/** Whether a path to a disk of the call is down, and its agent is known to fail then on some stack. */
+	boolean mayLackPath(EffectiveNode from, EffectiveFenceCall call) {
+		return !needsEveryPathOn(call).isEmpty() && reservedDisks(call).flatMap(disk -> cluster.iscsi().under(disk).stream())
+				.anyMatch(target -> paths(from, target) < target.portals().size());
+	}
+
+	/** The same, on the design's stack. */
+	boolean lacksPath(EffectiveNode from, EffectiveFenceCall call) {
+		return mayLackPath(from, call) && needsEveryPathOn(call).contains(cluster.stack().name().toString());
+	}
+
+	private static List<String> needsEveryPathOn(EffectiveFenceCall call) {
+		return call.device().map(device -> AgentNeeds.facts(device.agent().value(), "every-path")).orElse(List.of());
+	}
+
+	private static Stream<String> reservedDisks(EffectiveFenceCall call) {
+		return call.goesThrough("keys") ? call.parameter("devices").stream().flatMap(list -> Stream.of(list.value().value().strip().split("[,\\s]+")))
+				: Stream.empty();
 	}
 
 	public boolean isUp(Switch networkSwitch) {

@@ -115,6 +115,16 @@ class IscsiDisksTest {
 		assertFalse(outage.contains("reset"), outage);
 	}
 
+	@Test
+	void fenceScsiNeedsEveryPath() {
+		assertHas(predicted(BOOKS, "node1", "san/10.10.0.100"), "FAILOVER");
+		assertHas(predicted(SHARE, "node1", "san/10.10.0.100"), "fails to fence node1",
+				"scsi needs every path to its disks, and node2 has lost one");
+		assertFalse(predicted(SHARE, "node1", "node1/eth2").contains("fails to fence"));
+		assertHas(predicted(SHARE.replace("stack debian13", "stack debian12"), "node1", "san/10.10.0.100"),
+				"cannot fence while a path to a disk is down");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "san/10.10.0.100", "node1/eth3" })
 	void oneOfTwoPathsCanBeLost(String part) {
