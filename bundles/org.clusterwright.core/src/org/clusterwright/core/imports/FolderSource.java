@@ -41,7 +41,7 @@ final class FolderSource extends SimpleFileVisitor<Path> {
 		for (String exception : SourceTree.BELOW_VAR) {
 			Path inner = directory.resolveSibling(exception);
 			if (skipped && inner.startsWith(directory) && Files.isDirectory(inner) && inner.toRealPath().equals(inner)) {
-				Files.walkFileTree(inner, Set.of(), 2, this);
+				Files.walkFileTree(inner, Set.of(), 3, this);
 			}
 		}
 		return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;

@@ -32,8 +32,8 @@ final class SourceTree {
 	/** Directories of a root that hold samples and chroots rather than the machine's configuration. */
 	static final Set<String> NOT_CONFIGURATION = Set.of("usr", "var", "opt", "home", "root", "tmp", "mnt", "media", "srv", "lib", "lib64", "sys", "dev", "run", "boot");
 
-	/** The exceptions: the live CIB, and the guests of a cluster without a shared file system. */
-	static final List<String> BELOW_VAR = List.of("var/lib/pacemaker/cib/", "var/lib/libvirt/cluster/");
+	/** The exceptions: the live CIB, the guests of a cluster without a shared file system, and open-iscsi's records. */
+	static final List<String> BELOW_VAR = List.of("var/lib/pacemaker/cib/", "var/lib/libvirt/cluster/", "var/lib/iscsi/nodes/");
 	/** Files that matter to a cluster, but that no format reads. */
 	private static final Pattern RELEVANT = Pattern.compile("/etc/(?:(?:cluster|corosync|pacemaker|booth|drbd\\.d|dlm)/.*[^/]|exports|(?:resolv|ntp|chrony|chrony/chrony)\\.conf"
 			+ "|(?:sysconfig|default)/(?:corosync|pacemaker|dlm|libvirt-guests)|iscsi/\\w+\\.\\w+|libvirt/(?:libvirtd|qemu)\\.conf|netplan/.+)");
