@@ -4,6 +4,21 @@
 # Destroys: all data on /dev/an1-vg0/vm0001_1. It refuses volumes that are not blank.
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
+# shellcheck shell=sh
+# libvirt reports a guest whose QEMU has died as shut off, so only the reason tells that from a shutdown.
+must_not_have_crashed() {
+	state=$(virsh domstate --reason "$1")
+	case $state in
+	*crashed* | *failed* | paused*) die "$1 is $state. Look for the cause in /var/log/libvirt/qemu/$1.log" ;;
+	esac
+}
+# Every installer writes to the start of a disk: a partition table, a file system or a boot loader.
+checksum_of_disks() {
+	for disk; do
+		head -c 1 "$disk" >/dev/null || die "$disk cannot be read. Look for the cause with dmesg"
+		head -c 1048576 "$disk" | cksum
+	done
+}
 services=$(clustat -x) || die "clustat does not say whether the guest runs on another node; nothing was changed"
 case $(say "$services" | grep 'name="vm:vm1"' || true) in
 '' | *'state_str="disabled"'* | *'state_str="stopped"'* | *'state_str="failed"'*) ;;
@@ -14,6 +29,7 @@ esac
 must_be_blank /dev/an1-vg0/vm0001_1
 [ -e /shared/files/el6.iso ] || die "the installation source does not exist; nothing was changed"
 confirm 'This installs vm1; any data on its volumes will be lost.'
+before=$(checksum_of_disks /dev/an1-vg0/vm0001_1)
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name vm1 \
 	--uuid a7e1e841-75e3-3ae8-85fd-da7976bf4589 \
@@ -24,6 +40,9 @@ virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait 
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:01 \
 	--graphics vnc,listen=127.0.0.1,keymap=en-us \
 	--cdrom /shared/files/el6.iso
+must_not_have_crashed vm1
+after=$(checksum_of_disks /dev/an1-vg0/vm0001_1)
+[ "$after" != "$before" ] || die 'the guest is not installed: nothing was written to its disks. Look for the cause on its console and in /var/log/libvirt/qemu'
 # rgmanager defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.
 tries=60
 while [ "$(virsh domstate vm1)" != "shut off" ]; do
@@ -32,5 +51,6 @@ while [ "$(virsh domstate vm1)" != "shut off" ]; do
 	sleep 5
 	tries=$((tries - 1))
 done
+must_not_have_crashed vm1
 virsh undefine vm1
 say 'The cluster can run it now; its definition is /shared/definitions/vm1.xml'

@@ -12,6 +12,7 @@ case $(say "$services" | grep 'name="vm:vm2"' || true) in
 must_be_blank /dev/an1-vg0/vm0002_1
 …
 confirm 'This installs vm2; any data on its volumes will be lost.'
+before=$(checksum_of_disks /dev/an1-vg0/vm0002_1)
 …
 	--name vm2 \
 	--uuid c4aebe9d-f406-31f4-9fc6-282066fd6eda \
@@ -19,9 +20,13 @@ confirm 'This installs vm2; any data on its volumes will be lost.'
 	--disk path=/dev/an1-vg0/vm0002_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:02 \
 …
+must_not_have_crashed vm2
+after=$(checksum_of_disks /dev/an1-vg0/vm0002_1)
+…
 while [ "$(virsh domstate vm2)" != "shut off" ]; do
 	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm2"
 	virsh shutdown vm2 >/dev/null 2>&1 || true
 …
+must_not_have_crashed vm2
 virsh undefine vm2
 say 'The cluster can run it now; its definition is /shared/definitions/vm2.xml'

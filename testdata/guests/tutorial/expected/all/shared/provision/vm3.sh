@@ -12,6 +12,7 @@ case $(say "$services" | grep 'name="vm:vm3"' || true) in
 must_be_blank /dev/an2-vg0/vm0003_1
 …
 confirm 'This installs vm3; any data on its volumes will be lost.'
+before=$(checksum_of_disks /dev/an2-vg0/vm0003_1)
 …
 	--name vm3 \
 	--uuid b45b5b62-1590-39ba-a995-17ef04a5c7cb \
@@ -19,9 +20,13 @@ confirm 'This installs vm3; any data on its volumes will be lost.'
 	--disk path=/dev/an2-vg0/vm0003_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:03 \
 …
+must_not_have_crashed vm3
+after=$(checksum_of_disks /dev/an2-vg0/vm0003_1)
+…
 while [ "$(virsh domstate vm3)" != "shut off" ]; do
 	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm3"
 	virsh shutdown vm3 >/dev/null 2>&1 || true
 …
+must_not_have_crashed vm3
 virsh undefine vm3
 say 'The cluster can run it now; its definition is /shared/definitions/vm3.xml'

@@ -4,10 +4,26 @@
 # Destroys: all data on /dev/g1/l1. It refuses volumes that are not blank.
 # Runs on: n1, n2, as root.
 …
+# shellcheck shell=sh
+# libvirt reports a guest whose QEMU has died as shut off, so only the reason tells that from a shutdown.
+must_not_have_crashed() {
+	state=$(virsh domstate --reason "$1")
+	case $state in
+	*crashed* | *failed* | paused*) die "$1 is $state. Look for the cause in /var/log/libvirt/qemu/$1.log" ;;
+	esac
+}
+# Every installer writes to the start of a disk: a partition table, a file system or a boot loader.
+checksum_of_disks() {
+	for disk; do
+		head -c 1 "$disk" >/dev/null || die "$disk cannot be read. Look for the cause with dmesg"
+		head -c 1048576 "$disk" | cksum
+	done
+}
 ! virsh dominfo lin >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy lin; virsh undefine lin"
 [ -b /dev/g1/l1 ] || die "/dev/g1/l1 is not active here; nothing was changed"
 must_be_blank /dev/g1/l1
 confirm 'This installs lin; any data on its volumes will be lost.'
+before=$(checksum_of_disks /dev/g1/l1)
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name lin \
 	--uuid 0cc8422f-3cbf-39df-946b-9cf59867a116 \
@@ -18,3 +34,6 @@ virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait 
 	--network bridge=br0,model=virtio,mac=52:54:00:bd:e3:f6 \
 	--graphics none \
 	--location http://mirror.example.net/el6/os/ --extra-args 'ks=http://mirror.example.net/lin.ks it'\''s $(me)'
+must_not_have_crashed lin
+after=$(checksum_of_disks /dev/g1/l1)
+[ "$after" != "$before" ] || die 'the guest is not installed: nothing was written to its disks. Look for the cause on its console and in /var/log/libvirt/qemu'

@@ -4,6 +4,21 @@
 # Destroys: all data on /dev/g1/w1 /dev/g1/w2. It refuses volumes that are not blank.
 # Runs on: n1, n2, as root.
 …
+# shellcheck shell=sh
+# libvirt reports a guest whose QEMU has died as shut off, so only the reason tells that from a shutdown.
+must_not_have_crashed() {
+	state=$(virsh domstate --reason "$1")
+	case $state in
+	*crashed* | *failed* | paused*) die "$1 is $state. Look for the cause in /var/log/libvirt/qemu/$1.log" ;;
+	esac
+}
+# Every installer writes to the start of a disk: a partition table, a file system or a boot loader.
+checksum_of_disks() {
+	for disk; do
+		head -c 1 "$disk" >/dev/null || die "$disk cannot be read. Look for the cause with dmesg"
+		head -c 1048576 "$disk" | cksum
+	done
+}
 ! virsh dominfo win >/dev/null 2>&1 || die "the guest is already defined here; nothing was changed. After a failed installation: virsh destroy win; virsh undefine win"
 [ -b /dev/g1/w1 ] || die "/dev/g1/w1 is not active here; nothing was changed"
 must_be_blank /dev/g1/w1
@@ -11,6 +26,7 @@ must_be_blank /dev/g1/w1
 must_be_blank /dev/g1/w2
 [ -e /cluster/shared/files/win2k8.iso ] || die "the installation source does not exist; nothing was changed"
 confirm 'This installs win; any data on its volumes will be lost.'
+before=$(checksum_of_disks /dev/g1/w1 /dev/g1/w2)
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name win \
 	--uuid 12345678-9abc-def0-1234-56789abcdef0 \
@@ -26,3 +42,6 @@ virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait 
 	--graphics vnc,listen=0.0.0.0,port=5901,keymap=de \
 	--noapic \
 	--cdrom /cluster/shared/files/win2k8.iso
+must_not_have_crashed win
+after=$(checksum_of_disks /dev/g1/w1 /dev/g1/w2)
+[ "$after" != "$before" ] || die 'the guest is not installed: nothing was written to its disks. Look for the cause on its console and in /var/log/libvirt/qemu'

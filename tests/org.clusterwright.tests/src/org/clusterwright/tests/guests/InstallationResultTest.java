@@ -1,0 +1,114 @@
+package org.clusterwright.tests.guests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.clusterwright.formats.guests.ProvisionScripts;
+import org.clusterwright.formats.guests.RunningGuestCheck;
+import org.clusterwright.tests.Designs;
+import org.clusterwright.tests.StagedNode;
+import org.clusterwright.tests.StartsPrograms;
+import org.clusterwright.tests.Tool;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** virt-install exits with 0 whenever the guest has stopped, so a provision script must look at what came of it. */
+@StartsPrograms
+class InstallationResultTest {
+	private static final String HANDED_OVER = "The cluster can run it now";
+	private static final String DISKS = """
+			node node1 id 1 { }
+			volume-group vg on /dev/sdb local { volume system 1GiB  volume data 1GiB }
+			""";
+	private static final String GUEST = "guest vm1 { volume system  volume data  install pxe }\n";
+
+	@TempDir
+	Path folder;
+	private StagedNode node;
+
+	@BeforeEach
+	void stage() throws IOException {
+		// What is left of earlier data has no signature, and is no installed system.
+		Files.writeString(folder.resolve("system"), "leftovers");
+		Files.write(folder.resolve("data"), new byte[4096]);
+		node = new StagedNode(folder, "node1").program("blkid", "exit 2").program("clustat", ":")
+				.program("virt-install", "eval \"$INSTALLER\"").with("INSTALLER", "echo MBR >> \"$STATE/system\"")
+				.program("virsh", """
+						case "$1 $2" in
+						dominfo*) exit 1 ;;
+						'domstate --reason') head -n 1 "$STATE/states"; sed -i '$!d' "$STATE/states" ;;
+						domstate*) echo shut off ;;
+						*) note virsh "$@" ;;
+						esac""");
+		states("running (booted)", "shut off (shutdown)");
+	}
+
+	/** What libvirt says after virt-install has started the installed guest, and at the end. */
+	private void states(String started, String ended) throws IOException {
+		Files.writeString(folder.resolve("states"), started + "\n" + ended + "\n");
+	}
+
+	private Tool.Result provision(String guest) {
+		String script = new ProvisionScripts(RunningGuestCheck.CLUSTAT)
+				.generate(Designs.effective(Designs.cluster(DISKS + guest))).getFirst().content().text();
+		return node.run(script.replace("\nhere\n", "\n").replace("/dev/vg/", folder + "/"), "yes\n");
+	}
+
+	private void assertFails(String guest, String cause) {
+		Tool.Result result = provision(guest);
+		assertEquals(1, result.exit(), result.output());
+		assertTrue(result.output().contains(cause), result.output());
+		assertFalse(result.output().contains(HANDED_OVER), result.output());
+		// As long as libvirt knows the guest, apply does not take it for installed either.
+		assertFalse(node.calls().contains("[undefine]") || node.calls().contains("[autostart]"), node.calls());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "system", "data" })
+	void aSystemOnAnyDiskIsHandedOver(String disk) {
+		node.with("INSTALLER", "echo MBR >> \"$STATE/" + disk + "\"");
+		assertTrue(provision(GUEST + "vm vm1").assertOk().output().contains(HANDED_OVER));
+		assertEquals("virsh [undefine] [vm1]\n", node.calls());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "vm vm1", "" })
+	void anInstallerThatWroteNothingHasFailed(String service) {
+		node.with("INSTALLER", ":");
+		assertFails(GUEST + service, "nothing was written to its disks");
+	}
+
+	@Test
+	void aDiskThatCannotBeReadHasNotChanged() {
+		node.with("INSTALLER", "rm \"$STATE/system\"");
+		assertFails(GUEST + "vm vm1", "system cannot be read");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "shut off (crashed)", "shut off (failed)", "crashed (panicked)", "paused (I/O error)" })
+	void aGuestThatDiesAtItsFirstBootHasFailed(String state) throws IOException {
+		states(state, state);
+		assertFails(GUEST.replace("pxe", "pxe  autostart yes"), "vm1 is " + state);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "pxe", "import" })
+	void aCrashIsNoShutdown(String source) throws IOException {
+		states("running (booted)", "shut off (crashed)");
+		assertFails(GUEST.replace("pxe", source) + "vm vm1", "vm1 is shut off (crashed)");
+	}
+
+	@Test
+	void anImportedSystemNeedNotWrite() {
+		node.with("INSTALLER", ":");
+		assertTrue(provision(GUEST.replace("pxe", "import") + "vm vm1").assertOk().output().contains(HANDED_OVER));
+	}
+}
