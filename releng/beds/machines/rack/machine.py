@@ -19,7 +19,10 @@ from image import Image
 CONSOLE_MAC = "52:54:00:ff:ff:ff"
 # Emulation is much faster without the defenses that flush caches or move code to new addresses.
 KERNEL_OPTIONS = ("root=LABEL=root ro quiet console=ttyS0 no_timer_check tsc=reliable scsi_mod.scan=sync "
-                  "mitigations=off init_on_alloc=0 norandmaps nokaslr")
+                  "mitigations=off init_on_alloc=0 norandmaps nokaslr "
+                  # Under QEMU 7.2, a kernel can crash with garbage in its flags right after cmpxchg16b. This keeps the
+                  # kernel from using it, and leaves it to programs: a node's own QEMU needs it.
+                  "clearcpuid=141")
 # The emulator spends much of its time in large hash tables.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 
@@ -140,9 +143,8 @@ class Machine:
     def processor(self) -> str:
         if has_kvm():
             return "host"
-        # QEMU emulates only AMD's support for virtual machines. Under QEMU 7.2, a kernel can crash with garbage in its
-        # flags right after cmpxchg16b, which Debian does not need.
-        return ("qemu64,+svm,+npt" if self.hardware.runs_guests else "Nehalem") + ",-cx16"
+        # QEMU emulates only AMD's support for virtual machines.
+        return "qemu64,+svm,+npt" if self.hardware.runs_guests else "Nehalem"
 
     def command(self) -> list[str]:
         hardware = self.hardware
