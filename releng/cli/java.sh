@@ -113,6 +113,7 @@ cli_lock() {
 cli_main_job() {
   cli_example=$root/examples/an-clusterA.cluster
   set -- "$@" org.clusterwright.cli.StartupTraining generate "$cli_example" -o "$cli_work/out" then generate "$cli_example" --stack el9 -o "$cli_work/el9"
+  set -- "$@" then validate "$cli_example"
   [ $cli_kind = small ] || set -- "$@" then export "$cli_example" -o "$cli_work/bundles"
   [ $cli_kind != full ] || set -- "$@" then import "$cli_work/out" then import "$cli_work/el9"
   cli_java -XX:-CreateCoredumpOnCrash "-XX:ErrorFile=$cli_work/error.log" "$@" then generate "$cli_example" -o "$cli_work/out" >/dev/null 2>&1 </dev/null
