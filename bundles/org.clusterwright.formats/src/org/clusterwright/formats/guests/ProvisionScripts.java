@@ -25,7 +25,6 @@ import org.clusterwright.model.effective.GuestStates;
 import org.clusterwright.model.effective.Origin;
 import org.clusterwright.model.effective.Settings;
 import org.clusterwright.model.effective.Statements;
-import org.clusterwright.model.text.DataLines;
 import org.clusterwright.model.values.Size;
 
 /** A script for each guest that installs it with virt-install and then hands it over to the cluster. */
@@ -33,8 +32,6 @@ public final class ProvisionScripts implements NativeFormat {
 	static final String COMMAND = "virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1";
 
 	private static final Pattern IMAGE = Pattern.compile("(?i).*\\.(iso|img)");
-
-	private static final String CHECKS = DataLines.text(ProvisionScripts.class, "installation-checks.sh");
 
 	private final RunningGuestCheck check;
 
@@ -66,7 +63,6 @@ public final class ProvisionScripts implements NativeFormat {
 				imports ? "" : destroys(guest, disks));
 		TracedWriter out = script.out();
 		String word = word(guest.name());
-		out.put(fixed, CHECKS);
 		// This comes first, because libvirt also knows a guest that the cluster runs, and the next advice would end that.
 		if (managed) {
 			check.refuseIfRunning(out, guest, fixed);
@@ -103,10 +99,8 @@ public final class ProvisionScripts implements NativeFormat {
 			Effective<String> directory = cluster.guests().images(guest.design());
 			out.line(directory.origin(), "! selinuxenabled 2>/dev/null || restorecon " + word(directory));
 		}
-		// The system may go onto a disk in raw XML, which only libvirt knows.
-		List<EffectiveGuest.Disk> targets = imports || installsOnRawDisks(guest) ? List.of()
-				: guest.disks().stream().filter(d -> !d.isState()).toList();
-		checksum(out, fixed, "before", targets);
+		GuestHandOver handOver = new GuestHandOver(out, cluster, guest, fixed, managed);
+		handOver.prepare();
 		if (guest.libvirt().installsFromDefinition()) {
 			out.line(cluster.guests().definitions(guest.design()).origin(), "virsh define " + ShellWords.quote(definition(cluster, guest)));
 			out.put(fixed, COMMAND + " \\\n");
@@ -116,30 +110,10 @@ public final class ProvisionScripts implements NativeFormat {
 			hardware(out, guest, fixed);
 		}
 		options(out, guest);
+		handOver.addArguments();
 		source(out, guest);
-		refuseCrash(out, guest, fixed);
-		checksum(out, fixed, "after", targets);
-		if (!targets.isEmpty()) {
-			out.line(fixed, "[ \"$after\" != \"$before\" ] || die 'the guest is not installed: nothing was written to its disks."
-					+ " Look for the cause on its console and in /var/log/libvirt/qemu'");
-		}
-		handOver(out, cluster, guest, fixed, managed);
+		handOver.finish();
 		return out.finish();
-	}
-
-	private static void checksum(TracedWriter out, Origin fixed, String variable, List<EffectiveGuest.Disk> disks) {
-		if (disks.isEmpty()) {
-			return;
-		}
-		out.put(fixed, variable + "=$(checksum_of_disks");
-		for (EffectiveGuest.Disk disk : disks) {
-			out.put(fixed, " ").put(disk.device().origin(), word(disk.device()));
-		}
-		out.line(fixed, ")");
-	}
-
-	private static void refuseCrash(TracedWriter out, EffectiveGuest guest, Origin fixed) {
-		out.put(fixed, "must_not_have_crashed ").put(guest.name().origin(), word(guest.name())).line(fixed, "");
 	}
 
 	private static boolean installsOnRawDisks(EffectiveGuest guest) {
@@ -171,7 +145,7 @@ public final class ProvisionScripts implements NativeFormat {
 		}
 	}
 
-	private static String definition(EffectiveCluster cluster, EffectiveGuest guest) {
+	static String definition(EffectiveCluster cluster, EffectiveGuest guest) {
 		return cluster.guests().definitions(guest.design()).value() + "/" + guest.name().value() + ".xml";
 	}
 
@@ -242,34 +216,6 @@ public final class ProvisionScripts implements NativeFormat {
 							+ guest.setting("install-args").map(a -> " --extra-args " + ShellWords.quote(a.value())).orElse("");
 		};
 		out.line(install.origin(), "\t" + text);
-	}
-
-	private static void handOver(TracedWriter out, EffectiveCluster cluster, EffectiveGuest guest, Origin fixed, boolean managed) {
-		Effective<Boolean> autostart = guest.flag("autostart");
-		String name = word(guest.name());
-		if (autostart.value()) {
-			out.line(autostart.origin(), "virsh autostart " + name);
-		}
-		if (autostart.value() || !managed) {
-			return;
-		}
-		String definition = definition(cluster, guest);
-		out.line(fixed, "# " + cluster.stack().programs().services() + " defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.");
-		String keep = GuestStates.variables(guest).isPresent() ? " --keep-nvram" : "";
-		// virt-install returns at the first reboot, when Windows Setup is only half done.
-		boolean patient = guest.isWindows() && !guest.settingOrDefault("install").value().equals("import");
-		out.line(fixed, patient ? "say 'Finish Windows Setup, then shut the guest down from inside. This script waits for up to four hours.'\ntries=2880" : "tries=60");
-		out.put(fixed, "while [ \"$(virsh domstate ").put(guest.name().origin(), name).line(fixed, ")\" != \"shut off\" ]; do");
-		out.put(fixed, "\t[ \"$tries\" -gt 0 ] || die \"shut the guest down, then: virsh undefine ").put(guest.name().origin(), name).line(fixed, keep + "\"");
-		if (!patient) {
-			out.put(fixed, "\tvirsh shutdown ").put(guest.name().origin(), name).line(fixed, " >/dev/null 2>&1 || true");
-		}
-		out.line(fixed, "\tsleep 5").line(fixed, "\ttries=$((tries - 1))").line(fixed, "done");
-		refuseCrash(out, guest, fixed);
-		out.put(fixed, "virsh undefine ").put(guest.name().origin(), name).line(fixed, keep);
-		guest.replicas().stream().filter(r -> !cluster.replication().isDualPrimary(r) || r.hosts().size() > 2)
-				.forEach(r -> out.line(r.name().origin(), "drbdadm secondary " + word(r.name())));
-		out.put(fixed, "say ").put(cluster.guests().definitions(guest.design()).origin(), ShellWords.quote("The cluster can run it now; its definition is " + definition)).line(fixed, "");
 	}
 
 	private static void argument(TracedWriter out, Origin fixed, String option, Effective<?> value) {

@@ -1,9 +1,13 @@
-# shellcheck shell=sh
-# libvirt reports a guest whose QEMU has died as shut off, so only the reason tells that from a shutdown.
-must_not_have_crashed() {
+# shellcheck shell=sh disable=SC2154 # $if_complete is set above.
+give_up() {
+	die "$1. If its system is complete, $if_complete. Otherwise run this script again, which says how to start over"
+}
+# libvirt also reports a guest that has crashed or was destroyed as shut off, so only the reason tells them apart.
+must_be_sound() {
 	state=$(virsh domstate --reason "$1")
 	case $state in
-	*crashed* | *failed* | paused*) die "$1 is $state. Look for the cause in /var/log/libvirt/qemu/$1.log" ;;
+	'shut off (shutdown)'* | running*) ;;
+	*) give_up "$1 is $state; see /var/log/libvirt/qemu/$1.log" ;;
 	esac
 }
 # Every installer writes to the start of a disk: a partition table, a file system or a boot loader.

@@ -4,21 +4,6 @@
 # Destroys: all data on /dev/an1-vg0/vm0001_1. It refuses volumes that are not blank.
 # Runs on: an-node01.alteeve.com, an-node02.alteeve.com, as root.
 …
-# shellcheck shell=sh
-# libvirt reports a guest whose QEMU has died as shut off, so only the reason tells that from a shutdown.
-must_not_have_crashed() {
-	state=$(virsh domstate --reason "$1")
-	case $state in
-	*crashed* | *failed* | paused*) die "$1 is $state. Look for the cause in /var/log/libvirt/qemu/$1.log" ;;
-	esac
-}
-# Every installer writes to the start of a disk: a partition table, a file system or a boot loader.
-checksum_of_disks() {
-	for disk; do
-		head -c 1 "$disk" >/dev/null || die "$disk cannot be read. Look for the cause with dmesg"
-		head -c 1048576 "$disk" | cksum
-	done
-}
 services=$(clustat -x) || die "clustat does not say whether the guest runs on another node; nothing was changed"
 case $(say "$services" | grep 'name="vm:vm1"' || true) in
 '' | *'state_str="disabled"'* | *'state_str="stopped"'* | *'state_str="failed"'*) ;;
@@ -29,6 +14,26 @@ esac
 must_be_blank /dev/an1-vg0/vm0001_1
 [ -e /shared/files/el6.iso ] || die "the installation source does not exist; nothing was changed"
 confirm 'This installs vm1; any data on its volumes will be lost.'
+if_complete='shut it down and run: virsh undefine vm1'
+# shellcheck shell=sh disable=SC2154 # $if_complete is set above.
+give_up() {
+	die "$1. If its system is complete, $if_complete. Otherwise run this script again, which says how to start over"
+}
+# libvirt also reports a guest that has crashed or was destroyed as shut off, so only the reason tells them apart.
+must_be_sound() {
+	state=$(virsh domstate --reason "$1")
+	case $state in
+	'shut off (shutdown)'* | running*) ;;
+	*) give_up "$1 is $state; see /var/log/libvirt/qemu/$1.log" ;;
+	esac
+}
+# Every installer writes to the start of a disk: a partition table, a file system or a boot loader.
+checksum_of_disks() {
+	for disk; do
+		head -c 1 "$disk" >/dev/null || die "$disk cannot be read. Look for the cause with dmesg"
+		head -c 1048576 "$disk" | cksum
+	done
+}
 before=$(checksum_of_disks /dev/an1-vg0/vm0001_1)
 virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait -1 \
 	--name vm1 \
@@ -39,18 +44,20 @@ virt-install --connect qemu:///system --hvm --accelerate --noautoconsole --wait 
 	--disk path=/dev/an1-vg0/vm0001_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:01 \
 	--graphics vnc,listen=127.0.0.1,keymap=en-us \
+	--noreboot \
 	--cdrom /shared/files/el6.iso
-must_not_have_crashed vm1
+must_be_sound vm1
 after=$(checksum_of_disks /dev/an1-vg0/vm0001_1)
-[ "$after" != "$before" ] || die 'the guest is not installed: nothing was written to its disks. Look for the cause on its console and in /var/log/libvirt/qemu'
+[ "$after" != "$before" ] || give_up 'the installer wrote nothing to the disks of the guest'
+virsh start vm1
 # rgmanager defines the guest from its file each time it starts it: libvirt must not keep a definition of its own.
 tries=60
 while [ "$(virsh domstate vm1)" != "shut off" ]; do
-	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm1"
+	[ "$tries" -gt 0 ] || give_up 'the guest does not shut down; look at its console'
 	virsh shutdown vm1 >/dev/null 2>&1 || true
 	sleep 5
 	tries=$((tries - 1))
 done
-must_not_have_crashed vm1
+must_be_sound vm1
 virsh undefine vm1
 say 'The cluster can run it now; its definition is /shared/definitions/vm1.xml'

@@ -12,6 +12,8 @@ case $(say "$services" | grep 'name="vm:vm2"' || true) in
 must_be_blank /dev/an1-vg0/vm0002_1
 …
 confirm 'This installs vm2; any data on its volumes will be lost.'
+if_complete='shut it down and run: virsh undefine vm2'
+…
 before=$(checksum_of_disks /dev/an1-vg0/vm0002_1)
 …
 	--name vm2 \
@@ -20,13 +22,15 @@ before=$(checksum_of_disks /dev/an1-vg0/vm0002_1)
 	--disk path=/dev/an1-vg0/vm0002_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:02 \
 …
-must_not_have_crashed vm2
+must_be_sound vm2
 after=$(checksum_of_disks /dev/an1-vg0/vm0002_1)
 …
+virsh start vm2
+…
 while [ "$(virsh domstate vm2)" != "shut off" ]; do
-	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm2"
+…
 	virsh shutdown vm2 >/dev/null 2>&1 || true
 …
-must_not_have_crashed vm2
+must_be_sound vm2
 virsh undefine vm2
 say 'The cluster can run it now; its definition is /shared/definitions/vm2.xml'

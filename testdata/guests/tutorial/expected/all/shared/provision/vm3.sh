@@ -12,6 +12,8 @@ case $(say "$services" | grep 'name="vm:vm3"' || true) in
 must_be_blank /dev/an2-vg0/vm0003_1
 …
 confirm 'This installs vm3; any data on its volumes will be lost.'
+if_complete='shut it down and run: virsh undefine vm3'
+…
 before=$(checksum_of_disks /dev/an2-vg0/vm0003_1)
 …
 	--name vm3 \
@@ -20,13 +22,15 @@ before=$(checksum_of_disks /dev/an2-vg0/vm0003_1)
 	--disk path=/dev/an2-vg0/vm0003_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:03 \
 …
-must_not_have_crashed vm3
+must_be_sound vm3
 after=$(checksum_of_disks /dev/an2-vg0/vm0003_1)
 …
+virsh start vm3
+…
 while [ "$(virsh domstate vm3)" != "shut off" ]; do
-	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm3"
+…
 	virsh shutdown vm3 >/dev/null 2>&1 || true
 …
-must_not_have_crashed vm3
+must_be_sound vm3
 virsh undefine vm3
 say 'The cluster can run it now; its definition is /shared/definitions/vm3.xml'

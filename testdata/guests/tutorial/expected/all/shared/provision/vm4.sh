@@ -12,6 +12,8 @@ case $(say "$services" | grep 'name="vm:vm4"' || true) in
 must_be_blank /dev/an2-vg0/vm0004_1
 …
 confirm 'This installs vm4; any data on its volumes will be lost.'
+if_complete='shut it down and run: virsh undefine vm4'
+…
 before=$(checksum_of_disks /dev/an2-vg0/vm0004_1)
 …
 	--name vm4 \
@@ -20,13 +22,15 @@ before=$(checksum_of_disks /dev/an2-vg0/vm0004_1)
 	--disk path=/dev/an2-vg0/vm0004_1,bus=virtio,cache=none \
 	--network bridge=vbr2,model=virtio,mac=52:54:00:00:00:04 \
 …
-must_not_have_crashed vm4
+must_be_sound vm4
 after=$(checksum_of_disks /dev/an2-vg0/vm0004_1)
 …
+virsh start vm4
+…
 while [ "$(virsh domstate vm4)" != "shut off" ]; do
-	[ "$tries" -gt 0 ] || die "shut the guest down, then: virsh undefine vm4"
+…
 	virsh shutdown vm4 >/dev/null 2>&1 || true
 …
-must_not_have_crashed vm4
+must_be_sound vm4
 virsh undefine vm4
 say 'The cluster can run it now; its definition is /shared/definitions/vm4.xml'

@@ -97,8 +97,8 @@ class GuestImagesTest {
 				.content().text().replace("[ -e ", "[ -n ");
 		StagedNode node = new StagedNode(folder, "node1.example.com")
 				.silent("qemu-img", "mkdir", "virt-install", "selinuxenabled", "restorecon").program("cibadmin", ":")
-				.program("virsh", "[ $1 != dominfo ] && echo shut off").program("mountpoint", "exit 1")
-				.program("head", "cat \"$CALLS\"");
+				.program("virsh", "[ $1 != dominfo ] && echo shut off ${3:+'(shutdown)'}")
+				.program("mountpoint", "exit 1").program("head", "cat \"$CALLS\"");
 		assertHas(node.run(script, "").output(), STORE + " is not mounted here");
 		assertFalse(node.calls().contains("[" + STORE), node.calls());
 		node.silent("mountpoint").run(script, "").assertOk();

@@ -52,7 +52,7 @@ class GuestsTest {
 			Map.entry("video", Set.of()), Map.entry("memballoon", Set.of("model")));
 	/** Options that python-virtinst 0.500 and 0.600 of EL6 know and we write. */
 	private static final Set<String> VIRT_INSTALL = Set.of("--connect", "--hvm", "--accelerate", "--noautoconsole", "--wait", "--name", "--uuid", "--ram", "--vcpus", "--cpu",
-			"--description", "--os-variant", "--disk", "--nodisks", "--network", "--nonetworks", "--graphics", "--cdrom", "--location", "--extra-args", "--pxe", "--import", "--noapic");
+			"--description", "--os-variant", "--disk", "--nodisks", "--network", "--nonetworks", "--graphics", "--cdrom", "--location", "--extra-args", "--pxe", "--import", "--noapic", "--noreboot");
 
 	@TempDir
 	Path directory;
@@ -110,7 +110,7 @@ class GuestsTest {
 	void argumentsReachVirtInstallWhole() throws IOException {
 		String script = new ProvisionScripts(RunningGuestCheck.CLUSTAT).generate(Designs.effective(design("everything"))).get(0).content().text();
 		String command = script.substring(script.indexOf("virt-install --connect"));
-		Files.writeString(directory.resolve("call.sh"), "called() { for a; do printf '[%s]\\n' \"$a\"; done; }\n" + command.replaceFirst("virt-install", "called").split("must_not_have_crashed")[0]);
+		Files.writeString(directory.resolve("call.sh"), "called() { for a; do printf '[%s]\\n' \"$a\"; done; }\n" + command.replaceFirst("virt-install", "called").split("must_be_sound")[0]);
 		String called = Tool.run(directory, "dash", "call.sh").assertOk().output();
 		assertTrue(called.contains("[--description]\n[Tom & Jerry's <box> \"$(id)\"]\n"), called);
 		assertTrue(called.contains("[--disk]\n[path=/dev/g1/w1,bus=ide,cache=none]\n"), called);
@@ -125,7 +125,7 @@ class GuestsTest {
 		String script = new ProvisionScripts(RunningGuestCheck.CLUSTAT).generate(Designs.effective(Designs.tutorial())).get(0).content().text().replace("[ -e ", "[ -n ");
 		StagedNode node = new StagedNode(directory, "an-node02.alteeve.com").silent("virt-install").program("blkid", "[ -z \"${DATA:-}\" ] || { echo PTTYPE=dos; exit 0; }; exit 2")
 				.program("clustat", "echo \"<group name=\\\"vm:vm1\\\" state_str=\\\"${STATE_STR:-disabled}\\\"/>\"")
-				.program("virsh", "case $1 in dominfo) exit ${DEFINED:-1} ;; domstate) echo shut off ;; *) note virsh \"$@\" ;; esac").program("head", "cat \"$CALLS\" 2>/dev/null || true");
+				.program("virsh", "case $1 in dominfo) exit ${DEFINED:-1} ;; domstate) echo shut off ${3:+'(shutdown)'} ;; *) note virsh \"$@\" ;; esac").program("head", "cat \"$CALLS\" 2>/dev/null || true");
 		assertEquals(1, node.run(script, "no\n").exit());
 		node.run(script, "yes\n").assertOk();
 		assertTrue(node.calls().startsWith("virt-install [--connect]") && node.calls().endsWith("virsh [undefine] [vm1]\n"), node.calls());

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @StartsPrograms
 class InstallationResultTest {
 	private static final String HANDED_OVER = "The cluster can run it now";
+	private static final String SHUT_DOWN = "shut off (shutdown)";
 	private static final String DISKS = """
 			node node1 id 1 { }
 			volume-group vg on /dev/sdb local { volume system 1GiB  volume data 1GiB }
@@ -40,7 +41,10 @@ class InstallationResultTest {
 		Files.writeString(folder.resolve("system"), "leftovers");
 		Files.write(folder.resolve("data"), new byte[4096]);
 		node = new StagedNode(folder, "node1").program("blkid", "exit 2").program("clustat", ":")
-				.program("virt-install", "eval \"$INSTALLER\"").with("INSTALLER", "echo MBR >> \"$STATE/system\"")
+				.with("INSTALLER", "echo MBR >> \"$STATE/system\"").program("virt-install", """
+						eval "$INSTALLER"
+						case $* in *--noreboot* | *--import*) ;; *) echo 'running (booted)' > "$STATE/states" ;; esac
+						""")
 				.program("virsh", """
 						case "$1 $2" in
 						dominfo*) exit 1 ;;
@@ -48,12 +52,12 @@ class InstallationResultTest {
 						domstate*) echo shut off ;;
 						*) note virsh "$@" ;;
 						esac""");
-		states("running (booted)", "shut off (shutdown)");
+		states(SHUT_DOWN, SHUT_DOWN);
 	}
 
-	/** What libvirt says after virt-install has started the installed guest, and at the end. */
-	private void states(String started, String ended) throws IOException {
-		Files.writeString(folder.resolve("states"), started + "\n" + ended + "\n");
+	/** What libvirt says once the installer has ended, and after the first boot of the installed system. */
+	private void states(String installed, String ended) throws IOException {
+		Files.writeString(folder.resolve("states"), installed + "\n" + ended + "\n");
 	}
 
 	private Tool.Result provision(String guest) {
@@ -76,14 +80,14 @@ class InstallationResultTest {
 	void aSystemOnAnyDiskIsHandedOver(String disk) {
 		node.with("INSTALLER", "echo MBR >> \"$STATE/" + disk + "\"");
 		assertTrue(provision(GUEST + "vm vm1").assertOk().output().contains(HANDED_OVER));
-		assertEquals("virsh [undefine] [vm1]\n", node.calls());
+		assertEquals("virsh [start] [vm1]\nvirsh [undefine] [vm1]\n", node.calls());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vm vm1", "" })
 	void anInstallerThatWroteNothingHasFailed(String service) {
 		node.with("INSTALLER", ":");
-		assertFails(GUEST + service, "nothing was written to its disks");
+		assertFails(GUEST + service, "wrote nothing to the disks");
 	}
 
 	@Test
@@ -93,17 +97,19 @@ class InstallationResultTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "shut off (crashed)", "shut off (failed)", "crashed (panicked)", "paused (I/O error)" })
-	void aGuestThatDiesAtItsFirstBootHasFailed(String state) throws IOException {
+	@ValueSource(strings = { "shut off (crashed)", "shut off (failed)", "shut off (destroyed)", "shut off (unknown)" })
+	void anInstallerThatStopsHalfwayHasFailed(String state) throws IOException {
 		states(state, state);
 		assertFails(GUEST.replace("pxe", "pxe  autostart yes"), "vm1 is " + state);
+		assertEquals("", node.calls());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "pxe", "import" })
 	void aCrashIsNoShutdown(String source) throws IOException {
-		states("running (booted)", "shut off (crashed)");
-		assertFails(GUEST.replace("pxe", source) + "vm vm1", "vm1 is shut off (crashed)");
+		states(SHUT_DOWN, "shut off (crashed)");
+		assertFails(GUEST.replace("pxe", source) + "vm vm1", "vm1 is shut off (crashed); see "
+				+ "/var/log/libvirt/qemu/vm1.log. If its system is complete, shut it down and run: virsh undefine vm1");
 	}
 
 	@Test
