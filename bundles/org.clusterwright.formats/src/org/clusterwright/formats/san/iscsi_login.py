@@ -3,7 +3,7 @@
 
 It makes open-iscsi's node records from those files, so that no password is ever on a command line.
 
-  connect        log in wherever there is no session, and fail unless all disks appear
+  connect        log in wherever there is no session, and fail unless all sessions and disks appear
   connect --any  the same, but fail only if no disk appears
   rescan         find new LUNs, and the new sizes of old ones
   tidy           log out of the portals that the files have had, and no longer have
@@ -122,10 +122,14 @@ def write_record(portal: Portal, settings: list[str]) -> None:
         file.write_text(HEADING + "".join(line + "\n" for line in lines), errors="surrogateescape")
 
 
-def has_all_paths(target: Target) -> bool:
+def lost_portals(target: Target) -> list[Portal]:
     present = sessions()
-    return all(text_of(present[portal] / "state") == "LOGGED_IN" if portal in present else False
-               for portal in target.portals) and all(
+    return [portal for portal in target.portals
+            if portal not in present or text_of(present[portal] / "state") != "LOGGED_IN"]
+
+
+def has_all_paths(target: Target) -> bool:
+    return not lost_portals(target) and all(
         len(list((SYS / "block" / Path(disk).resolve().name).glob("slaves/*"))) >= len(target.portals)
         for disk, wwid in target.disks.items() if wwid)
 
@@ -172,6 +176,10 @@ def connect(targets: list[Target], needs_all: bool) -> None:
         reasons = [explain(portal) for target in targets if missing([target]) for portal in target.portals]
         print(f"{', '.join(lacking)} did not appear: {'; '.join(reasons)}", file=sys.stderr)
         sys.exit(int(needs_all or len(lacking) == sum(len(target.disks) for target in targets)))
+    # Asking for the reason is another login, which may succeed.
+    causes = {portal: explain(portal) for target in targets if needs_all for portal in lost_portals(target)}
+    if lost := [causes[portal] for target in targets for portal in lost_portals(target) if portal in causes]:
+        sys.exit(f"the disks are there, but a path to them is missing: {'; '.join(lost)}")
 
 
 def rescan(targets: list[Target]) -> None:
