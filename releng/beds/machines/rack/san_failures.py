@@ -105,12 +105,15 @@ def cut(trial: Trial) -> None:
 
 
 def keys(trial: Trial) -> None:
-    """The array forgets all keys. No node resets itself, and each has itself unfenced."""
+    """The array forgets all keys. No node resets itself, no write fails, and the disks are reserved again."""
     rack, target = trial.rack, trial.rack.design.targets[0]
     rack.consoles[trial.active].run(shlex.join(["clusterwright-reservations", "release",
                                                 *(f"/dev/{lun.name}" for lun in target.luns)]))
     rack.clock.wait_until(lambda: storage_array.registered(rack.consoles[ARRAY]) == set(target.initiators), 120,
                           "the array has the keys of all nodes again")
+    rack.clock.sleep(WATCH_SECONDS)
+    rack.consoles[trial.active].run(shlex.join(["clusterwright-reservations", "check",
+                                                *(f"/dev/{lun.name}" for lun in target.luns)]))
     status(trial)
     trial.count_resets()
 

@@ -3,6 +3,7 @@
 
   watch [SECONDS]  be the watchdog: reset this node once its key is gone. Also reset it once no disk has answered
                    for so long, if it has lost sight of another node meanwhile and so may have been fenced.
+                   If a disk loses all keys, register and reserve it again.
   check DISK...    fail unless each disk is reserved, and has this node's key
   release DISK... [--keep DISK...]
                    remove all keys and the reservation from disks that are no longer fenced
@@ -12,15 +13,19 @@ one of its paths fails. This one acts only on a disk's answer.
 """
 import os
 import re
+import signal
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import Optional
 
 # Where the agents note what they have registered since the boot. Debian builds fence_scsi with the second path.
 MPATH_STORE = Path("/run/cluster/mpath.devices")
 SCSI_STORES = (Path("/run/cluster/fence_scsi"), Path("/run/cluster"))
+# Without its key's file, fence_scsi cannot fence.
+WITHHELD = ".withheld"
 BLOCK = Path("/sys/class/block")
 PROCESSES = Path("/proc")
 SYSRQ = Path("/proc/sysrq-trigger")
@@ -30,8 +35,11 @@ PAUSE_SECONDS = 1.0
 AGENT_SECONDS = 5.0
 CONFIRM_SECONDS = 0.25
 MEMBERS_SECONDS = 10.0
-# By then every node has seen that a disk has no keys, and does not take its own lack of one for a fencing.
+# After this time every node has seen that a disk has no keys, and does not take its own lack of one for a fencing.
+# After twice this time every node has registered again, so that a reservation rejects none of their writes.
 REPAIR_SECONDS = 10.0
+# Write exclusive, registrants only: the type that both agents use.
+RESERVATION_TYPE = 5
 UNIT_ATTENTION = 6
 
 
@@ -46,7 +54,7 @@ def own_keys() -> dict[str, int]:
     """By the disks' paths."""
     pairs = [line.split() for line in text_of(MPATH_STORE).splitlines()]
     for store in SCSI_STORES:
-        key = text_of(store.with_suffix(".key")).strip()
+        key = (text_of(store.with_suffix(".key")) or text_of(store.with_suffix(WITHHELD))).strip()
         pairs += [[disk, key] for disk in text_of(store.with_suffix(".dev")).split()]
     return {pair[0]: int(pair[1], 16) for pair in pairs if len(pair) == 2 and re.fullmatch("(0x)?[0-9a-f]+", pair[1])}
 
@@ -86,8 +94,26 @@ def registered(disk: str, seconds: float = QUERY_SECONDS) -> Optional[set[int]]:
     return None if output is None else {int(key, 16) for key in re.findall(r"(?m)^\s+0x([0-9a-f]+)\s*$", output)}
 
 
-def is_agent_running() -> bool:
-    return any(text_of(name) == "fence_scsi\n" for name in PROCESSES.glob("[0-9]*/comm"))
+def is_reserved(disk: str) -> bool:
+    return "Key=" in (sg_persist(disk, "--readonly", "--in", "--read-reservation") or "")
+
+
+def running_agents() -> list[int]:
+    return [int(name.parent.name) for name in PROCESSES.glob("[0-9]*/comm") if text_of(name) == "fence_scsi\n"]
+
+
+def rename_key_files(old: str, new: str) -> None:
+    for store in SCSI_STORES:
+        with suppress(FileNotFoundError):
+            store.with_suffix(old).rename(store.with_suffix(new))
+
+
+def restrain_agent() -> None:
+    """fence_scsi 4.16 registers its own node before it fences, and so would undo a fencing that the node has missed."""
+    rename_key_files(".key", WITHHELD)
+    for process in running_agents():
+        with suppress(ProcessLookupError):
+            os.kill(process, signal.SIGKILL)
 
 
 def ask(*command: str) -> Optional[list[str]]:
@@ -107,9 +133,11 @@ class Watchdog:
         self.seen: set[tuple[str, int]] = set()
         self.answered = time.monotonic()
         self.rounds = 0
-        # Since when its key is missing beside those of others, and since when a disk has no key at all.
+        # Since when its key is missing beside those of others.
         self.lost: Optional[float] = None
-        self.forgotten: Optional[float] = None
+        # When each disk that has lost all keys is next worked on.
+        self.forgotten: dict[tuple[str, int], float] = {}
+        self.is_blind = False
         self.members: set[str] = set()
         self.members_read = -MEMBERS_SECONDS
 
@@ -121,11 +149,13 @@ class Watchdog:
         # A slow array is not a silent one.
         is_late = time.monotonic() - self.answered > self.patience / 2
         state = "unknown"
+        self.is_blind = bool(pairs)
         for pair in pairs[first:] + pairs[:first]:
             keys = registered(pair[0], QUERY_SECONDS * (5 if is_late else 1))
             if keys is None:
                 continue
             self.answered = time.monotonic()
+            self.is_blind = False
             if pair[1] in keys:
                 self.seen.add(pair)
                 return "there"
@@ -133,7 +163,7 @@ class Watchdog:
                 state = "gone"
             elif pair in self.seen:
                 self.seen.remove(pair)
-                self.forgotten = self.answered
+                self.forgotten[pair] = self.answered + REPAIR_SECONDS
         return state
 
     def note_members(self) -> None:
@@ -149,22 +179,29 @@ class Watchdog:
 
     def look(self) -> str:
         """Why the node must be reset, or nothing."""
+        was_blind = self.is_blind
         state = self.find_key()
         now = time.monotonic()
         if state == "gone":
             self.lost = self.lost or now
-            is_sure = now - self.lost >= (AGENT_SECONDS if is_agent_running() else CONFIRM_SECONDS)
+            # Its own agent cannot have removed the key while no disk answered, but it may be about to bring it back.
+            is_sure = was_blind or now - self.lost >= (AGENT_SECONDS if running_agents() else CONFIRM_SECONDS)
             return "this node is fenced: its key is gone" if is_sure else ""
         self.lost = None
         if state == "there":
+            rename_key_files(WITHHELD, ".key")
             self.note_members()
-        elif self.seen and now - self.answered > self.patience and self.is_cut_off():
-            return f"no shared disk has answered for {self.patience:.0f} s, and this node may be fenced"
-        elif self.forgotten and self.is_cut_off():
-            return "the disks have no keys, so a node that has left may still write to them"
-        if self.forgotten and now - self.forgotten >= REPAIR_SECONDS:
-            self.forgotten = None
-            unfence()
+        elif (self.forgotten or self.seen and self.is_blind) and self.is_cut_off():
+            if self.forgotten:
+                return "the disks have no keys, so a node that has left may still write to them"
+            if now - self.answered > self.patience:
+                return f"no shared disk has answered for {self.patience:.0f} s, and this node may be fenced"
+            restrain_agent()
+        for pair in [pair for pair, due in self.forgotten.items() if due <= now]:
+            if repair(*pair):
+                del self.forgotten[pair]
+            else:
+                self.forgotten[pair] = now + REPAIR_SECONDS
         return ""
 
     def watch(self) -> None:
@@ -176,11 +213,32 @@ class Watchdog:
             time.sleep(PAUSE_SECONDS if self.answered >= began and not self.lost else CONFIRM_SECONDS)
 
 
-def unfence() -> None:
-    """An array may forget all keys when it restarts. The agents would then call any node fenced, and do nothing."""
-    print("<4>A shared disk has lost all of its keys. Asking the cluster to unfence this node.", flush=True)
-    for name in ask("crm_node", "--name") or []:
-        subprocess.Popen(["stonith_admin", "--unfence", name])
+def is_fenced(disk: str) -> Optional[bool]:
+    """The agents' notes still name a disk that has been released. None if Pacemaker does not say."""
+    words = ask("cibadmin", "--query", "--xpath", "//primitive[@type='fence_scsi' or @type='fence_mpath']")
+    if not words:
+        return None
+    return 'name="devices"' not in words or disk in re.split(r'[",\s]', " ".join(words))
+
+
+def repair(disk: str, key: int) -> bool:
+    """An array may forget all keys when it restarts. The agents would then call any node fenced, and do nothing.
+
+    Each call takes one step, and says whether the work is over. An agent's unfencing would reserve the disk at once,
+    and so fail the writes of the nodes that come later.
+    """
+    needs_key = is_fenced(disk)
+    keys = registered(disk)
+    if not needs_key or keys is None:
+        return needs_key is False
+    if key not in keys:
+        print(f"<4>{disk} has lost all of its keys. Registering this node again.", flush=True)
+        for path in paths(disk):
+            sg_persist(path, "--out", "--register-ignore", f"--param-sark={key:x}")
+        return False
+    if not is_reserved(disk):
+        sg_persist(disk, "--out", "--reserve", f"--prout-type={RESERVATION_TYPE}", f"--param-rk={key:x}")
+    return is_reserved(disk)
 
 
 def reset(reason: str) -> None:
@@ -199,7 +257,7 @@ def check(disks: list[str]) -> None:
     for disk in disks:
         if keys.get(disk) not in (registered(disk) or set()):
             sys.exit(f"this node has no key on {disk}")
-        if "Key=" not in (sg_persist(disk, "--readonly", "--in", "--read-reservation") or ""):
+        if not is_reserved(disk):
             sys.exit(f"{disk} is not reserved, so a node without a key can write to it")
 
 

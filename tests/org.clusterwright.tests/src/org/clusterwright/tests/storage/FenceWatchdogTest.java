@@ -17,6 +17,7 @@ import org.clusterwright.model.text.DataLines;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,24 +27,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FenceWatchdogTest {
 	/** Each word is a second: the keys on the disk or "silent", then the members, then "agent" if that runs. */
 	private static final String DRIVER = """
-			import sys, types, program
+			import os, sys, types, program
 			clock = [100.0]
 			program.time = types.SimpleNamespace(monotonic=lambda: clock[0])
-			program.unfence = lambda: print("unfence at", second)
+			program.os.kill = lambda *_: print("kill at", second)
+			program.print = lambda *_, **__: None
 			watchdog = program.Watchdog(20)
 			for second, word in enumerate(sys.argv[1:]):
 			    keys, members, agent = (word + "/").split("/")[:3]
 			    for name, text in ("keys", keys), ("members", members), ("proc/1/comm", agent and "fence_scsi"):
 			        with open(name, "w") as file:
 			            print(text.replace(",", " "), file=file)
+			    could_fence = os.path.exists("run/cluster.key")
 			    if watchdog.look():
 			        print("reset at", second)
 			        break
+			    if could_fence != os.path.exists("run/cluster.key"):
+			        print("restrain at" if could_fence else "free at", second)
+			    for done in "register", "reserve":
+			        if os.path.exists(done):
+			            os.remove(done)
+			            print(done, "at", second)
 			    clock[0] += 1
 			""";
 	private static final String SG_PERSIST = """
 			#!/bin/sh
-			case "$*" in *--clear*) : > keys; exit 0 ;; esac
+			case "$*" in
+			*--clear*) : > keys; exit 0 ;;
+			*'--register-ignore --param-sark=1 '*) : > register; exit 0 ;;
+			*'--reserve --prout-type=5 --param-rk=1 '*) : > reserve; echo '  Key=0x1' > reservation; exit 0 ;;
+			*--read-reservation*) cat reservation; exit 0 ;;
+			esac
 			read -r keys < keys
 			[ "$keys" != silent ] || exit 99
 			echo "  PR generation=0x4, registered reservation keys follow:"
@@ -64,8 +78,23 @@ class FenceWatchdogTest {
 				.replaceAll("Path\\(\"/(run|proc|sys)", "Path(\"" + folder + "/$1"));
 		write("run/cluster/mpath.devices", "/dev/null\t1\n");
 		write("proc/1/comm", "");
+		write("reservation", "");
+		fenceDisks("/dev/zero,/dev/null");
 		write("bin/sg_persist", SG_PERSIST);
 		write("bin/crm_node", "#!/bin/sh\nread -r members < members\necho \"$members\"\n");
+	}
+
+	private void fenceDisks(String devices) throws IOException {
+		write("bin/cibadmin", "#!/bin/sh\necho '<nvpair name=\"devices\" value=\"" + devices + "\"/>'\n");
+	}
+
+	private String watch(String seconds) {
+		List<String> words = new ArrayList<>(List.of("-c", DRIVER));
+		for (String word : seconds.split(" +")) {
+			String[] repeated = (word + "*1").split("\\*");
+			words.addAll(Collections.nCopies(Integer.parseInt(repeated[1]), repeated[0]));
+		}
+		return python(words).replace("\n", ", ");
 	}
 
 	private String python(List<String> words) {
@@ -85,16 +114,40 @@ class FenceWatchdogTest {
 			cut off from everything    | 1,2/a,b     silent/a*25             | reset at 21
 			Pacemaker has ended        | 1,2/a,b     silent/*25              | reset at 21
 			alone before the silence   | 1/a         silent/a*25             | ''
-			the array forgets          | 1,2/a,b     /a,b*5    2/a,b*20      | unfence at 11
+			fenced during a silence    | 1,2/a,b     silent/a*3     2/a      | reset at 4
 			it forgets during a split  | 1,2/a,b     /a*2                    | reset at 1
+			a split during the repair  | 1,2/a,b     /a,b*12        2/a      | register at 11, reset at 13
 			""")
 	void onlyANodeThatMayBeFencedIsReset(String situation, String seconds, String expected) {
-		List<String> words = new ArrayList<>(List.of("-c", DRIVER));
-		for (String word : seconds.split(" +")) {
-			String[] repeated = (word + "*1").split("\\*");
-			words.addAll(Collections.nCopies(Integer.parseInt(repeated[1]), repeated[0]));
-		}
-		assertEquals(expected, python(words), situation);
+		assertEquals(expected, watch(seconds), situation);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			1,2/a,b  /a,b*5  2/a,b*6   1,2/a,b*25 | register at 11, reserve at 21
+			1,2/a,b  /a,b*5  2/a,b*16  1,2/a,b*25 | register at 11, register at 21, reserve at 31
+			""")
+	void forgottenKeysAreRegisteredLongBeforeTheDiskIsReserved(String seconds, String expected) {
+		assertEquals(expected, watch(seconds));
+	}
+
+	@Test
+	void aReleasedDiskIsLeftAlone() throws IOException {
+		fenceDisks("/dev/null2");
+		assertEquals("", watch("1,2/a,b /a,b*25 /a"));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			1,2/a,b  silent/a/agent    silent/a  1,2/a     | kill at 1, restrain at 1, free at 3
+			1,2/a,b  silent/a          silent/a  2/a/agent | restrain at 1, reset at 3
+			1,2/a,b  silent/a,b/agent  1,2/a,b             | ''
+			""")
+	void fenceScsiMustWaitUntilItsNodeHasSeenItsKey(String seconds, String expected) throws IOException {
+		write("run/cluster/mpath.devices", "");
+		write("run/cluster.key", "00000001\n");
+		write("run/cluster.dev", "/dev/null\n");
+		assertEquals(expected, watch(seconds));
 	}
 
 	@ParameterizedTest
