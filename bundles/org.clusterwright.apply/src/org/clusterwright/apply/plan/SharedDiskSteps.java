@@ -217,10 +217,13 @@ final class SharedDiskSteps {
 		return "[ ! -x " + IscsiFiles.PROGRAM + " ] || " + IscsiFiles.PROGRAM + " " + verb;
 	}
 
-	/** A login that the target refuses stops a rolling change at its first node, while the others still serve. */
+	/**
+	 * A login that the target refuses stops a rolling change at its first node, while the others still serve. A path
+	 * that is down must not keep that node out of the cluster.
+	 */
 	static void connectBeforeReturn(Draft draft, StepBuilder step, String node) {
 		if (hasTargets(draft) && !draft.isSimulated()) {
-			step.run(Risk.NONE, List.of(node), ifInstalled("connect"));
+			step.run(Risk.NONE, List.of(node), ifInstalled("connect --disks"));
 		}
 	}
 

@@ -28,8 +28,10 @@ def noted_keys(device: Resource) -> Dict[str, str]:
     for store in device.facts("key-store"):
         if os.path.isfile(store):
             keys.update(re.findall(r"(?m)^(\S+)\s+(\S+)$", read(store)))
-        elif os.path.isfile(store + ".key") and os.path.isfile(store + ".dev"):
-            keys.update(dict.fromkeys(read(store + ".dev").split(), read(store + ".key").strip()))
+        # The watchdog renames the key's file while the agent must wait.
+        for key in store + ".key", store + ".withheld":
+            if os.path.isfile(key) and os.path.isfile(store + ".dev"):
+                keys.update(dict.fromkeys(read(store + ".dev").split(), read(key).strip()))
     return keys
 
 
@@ -45,7 +47,8 @@ def ask_key(disk: str, key: str) -> Answer:
         if code == 0:
             is_there = re.sub("^(0x)?0*", "", key) in re.findall(r"(?m)^\s+0x(\w+)\s*$", said)
             return Answer(OK) if is_there else Answer(
-                BAD, f"its reservation key is missing on {disk}; register it with stonith_admin --unfence")
+                BAD, f"its reservation key is missing on {disk}; if it still is in a minute, register it with "
+                "stonith_admin --unfence")
     return Answer(UNKNOWN, f"the keys on {disk} cannot be read")
 
 

@@ -35,7 +35,8 @@ final class GuestHandOver {
 		this.cluster = cluster;
 		this.guest = guest;
 		this.fixed = fixed;
-		imports = guest.settingOrDefault("install").value().equals("import");
+		// A live CD installs nothing either.
+		imports = guest.settingOrDefault("install").value().equals("import") || hasOption("--livecd");
 		isForCluster = managed && !guest.flag("autostart").value();
 	}
 

@@ -3,10 +3,11 @@
 
 It makes open-iscsi's node records from those files, so that no password is ever on a command line.
 
-  connect        log in wherever there is no session, and fail unless all sessions and disks appear
-  connect --any  the same, but fail only if no disk appears
-  rescan         find new LUNs, and the new sizes of old ones
-  tidy           log out of the portals that the files have had, and no longer have
+  connect          log in wherever there is no session, and fail unless all disks appear with all paths
+  connect --disks  the same, but one path to each disk is enough
+  connect --any    the same, but fail only if no disk appears
+  rescan           find new LUNs, and the new sizes of old ones
+  tidy             log out of the portals that the files have had, and no longer have
 """
 import os
 import re
@@ -122,14 +123,10 @@ def write_record(portal: Portal, settings: list[str]) -> None:
         file.write_text(HEADING + "".join(line + "\n" for line in lines), errors="surrogateescape")
 
 
-def lost_portals(target: Target) -> list[Portal]:
-    present = sessions()
-    return [portal for portal in target.portals
-            if portal not in present or text_of(present[portal] / "state") != "LOGGED_IN"]
-
-
 def has_all_paths(target: Target) -> bool:
-    return not lost_portals(target) and all(
+    present = sessions()
+    return all(text_of(present[portal] / "state") == "LOGGED_IN" if portal in present else False
+               for portal in target.portals) and all(
         len(list((SYS / "block" / Path(disk).resolve().name).glob("slaves/*"))) >= len(target.portals)
         for disk, wwid in target.disks.items() if wwid)
 
@@ -148,7 +145,7 @@ def explain(portal: Portal) -> str:
     return f"{portal} shows this node the LUNs: {', '.join(map(wwid_of, luns(session))) or 'none'}"
 
 
-def connect(targets: list[Target], needs_all: bool) -> None:
+def connect(targets: list[Target], needs_all: bool, needs_paths: bool) -> None:
     wwids = [wwid for target in targets for wwid in target.disks.values() if wwid]
     known = text_of(WWIDS)
     for wwid in wwids:
@@ -164,7 +161,7 @@ def connect(targets: list[Target], needs_all: bool) -> None:
             write_record(portal, target.settings)
             if portal not in present:
                 iscsiadm(portal, "--login", "--no_wait")
-    if present and missing(targets):
+    if present and (missing(targets) or not all(map(has_all_paths, targets))):
         run("iscsiadm", "-m", "session", "--rescan")
     began = time.monotonic()
     while time.monotonic() - began < DISK_SECONDS and (
@@ -176,10 +173,9 @@ def connect(targets: list[Target], needs_all: bool) -> None:
         reasons = [explain(portal) for target in targets if missing([target]) for portal in target.portals]
         print(f"{', '.join(lacking)} did not appear: {'; '.join(reasons)}", file=sys.stderr)
         sys.exit(int(needs_all or len(lacking) == sum(len(target.disks) for target in targets)))
-    # Asking for the reason is another login, which may succeed.
-    causes = {portal: explain(portal) for target in targets if needs_all for portal in lost_portals(target)}
-    if lost := [causes[portal] for target in targets for portal in lost_portals(target) if portal in causes]:
-        sys.exit(f"the disks are there, but a path to them is missing: {'; '.join(lost)}")
+    for target in targets:
+        if needs_paths and not has_all_paths(target):
+            sys.exit(f"the disks are there, but a path to them is missing: {'; '.join(map(explain, target.portals))}")
 
 
 def rescan(targets: list[Target]) -> None:
@@ -229,8 +225,8 @@ def main(words: list[str]) -> None:
     os.environ["PATH"] = os.environ.get("PATH", "") + ":/usr/sbin:/usr/bin:/sbin:/bin"
     os.umask(0o077)
     targets = [read_target(file) for file in sorted(TARGETS.glob("*.conf"))]
-    if words in (["connect"], ["connect", "--any"]):
-        connect(targets, words == ["connect"])
+    if words in (["connect"], ["connect", "--disks"], ["connect", "--any"]):
+        connect(targets, "--any" not in words, words == ["connect"])
     elif words == ["rescan"]:
         rescan(targets)
     elif words == ["tidy"]:

@@ -20,6 +20,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Optional
+from xml.etree import ElementTree
 
 # Where the agents note what they have registered since the boot. Debian builds fence_scsi with the second path.
 MPATH_STORE = Path("/run/cluster/mpath.devices")
@@ -102,10 +103,12 @@ def running_agents() -> list[int]:
     return [int(name.parent.name) for name in PROCESSES.glob("[0-9]*/comm") if text_of(name) == "fence_scsi\n"]
 
 
-def rename_key_files(old: str, new: str) -> None:
-    for store in SCSI_STORES:
-        with suppress(FileNotFoundError):
-            store.with_suffix(old).rename(store.with_suffix(new))
+def rename_key_files(old: str, new: str) -> bool:
+    """Says whether there was one."""
+    found = [store for store in SCSI_STORES if store.with_suffix(old).exists()]
+    for store in found:
+        store.with_suffix(old).rename(store.with_suffix(new))
+    return bool(found)
 
 
 def restrain_agent() -> None:
@@ -114,6 +117,13 @@ def restrain_agent() -> None:
     for process in running_agents():
         with suppress(ProcessLookupError):
             os.kill(process, signal.SIGKILL)
+
+
+def free_agent() -> None:
+    """Pacemaker may have given up the device and the fencing meanwhile. A refresh makes it try both again."""
+    if rename_key_files(WITHHELD, ".key"):
+        for device in fence_devices() or {}:
+            subprocess.Popen(["crm_resource", "--refresh", "--resource", device], stdout=subprocess.DEVNULL)
 
 
 def ask(*command: str) -> Optional[list[str]]:
@@ -189,19 +199,38 @@ class Watchdog:
             return "this node is fenced: its key is gone" if is_sure else ""
         self.lost = None
         if state == "there":
-            rename_key_files(WITHHELD, ".key")
-            self.note_members()
+            free_agent()
+            if not self.forgotten:
+                self.note_members()
         elif (self.forgotten or self.seen and self.is_blind) and self.is_cut_off():
             if self.forgotten:
                 return "the disks have no keys, so a node that has left may still write to them"
             if now - self.answered > self.patience:
                 return f"no shared disk has answered for {self.patience:.0f} s, and this node may be fenced"
             restrain_agent()
-        for pair in [pair for pair, due in self.forgotten.items() if due <= now]:
-            if repair(*pair):
-                del self.forgotten[pair]
-            else:
-                self.forgotten[pair] = now + REPAIR_SECONDS
+        return self.repair(state == "there") if self.forgotten else ""
+
+    def repair(self, has_key: bool) -> str:
+        """An array may forget all keys when it restarts. The agents would then call any node fenced, and do nothing.
+
+        Their unfencing would reserve the disk at once, and so fail the writes of the nodes that come later.
+        """
+        # A node that has left must not be able to write when its services start here.
+        is_urgent = has_key and self.is_cut_off()
+        for (disk, key), due in list(self.forgotten.items()):
+            if time.monotonic() < due and not is_urgent:
+                continue
+            self.forgotten[disk, key] = time.monotonic() + REPAIR_SECONDS
+            devices, keys = fence_devices(), registered(disk)
+            # The agents' notes still name a disk that has been released.
+            if devices is not None and not any(disk in disks or not disks for disks in devices.values()):
+                del self.forgotten[disk, key]
+            elif devices is None or keys is None:
+                continue
+            elif key not in keys and not has_key and is_reserved(disk):
+                return "the others have reserved the disks again without this node"
+            elif register(disk, key) and key in keys and reserve(disk, key):
+                del self.forgotten[disk, key]
         return ""
 
     def watch(self) -> None:
@@ -213,29 +242,28 @@ class Watchdog:
             time.sleep(PAUSE_SECONDS if self.answered >= began and not self.lost else CONFIRM_SECONDS)
 
 
-def is_fenced(disk: str) -> Optional[bool]:
-    """The agents' notes still name a disk that has been released. None if Pacemaker does not say."""
-    words = ask("cibadmin", "--query", "--xpath", "//primitive[@type='fence_scsi' or @type='fence_mpath']")
+def fence_devices() -> Optional[dict[str, list[str]]]:
+    """The disks of each, which are none if it finds them itself. None if Pacemaker does not say."""
+    words = ask("cibadmin", "--query", "--scope", "resources")
     if not words:
         return None
-    return 'name="devices"' not in words or disk in re.split(r'[",\s]', " ".join(words))
+    return {device.attrib["id"]: [disk for pair in device.iterfind(".//nvpair[@name='devices']")
+                                  for disk in re.findall(r"[^,\s]+", pair.get("value", ""))]
+            for device in ElementTree.fromstring(" ".join(words)).iter("primitive")
+            if device.get("type") in ("fence_scsi", "fence_mpath")}
 
 
-def repair(disk: str, key: int) -> bool:
-    """An array may forget all keys when it restarts. The agents would then call any node fenced, and do nothing.
+def register(disk: str, key: int) -> bool:
+    """Says whether every path that works has the key now."""
+    print(f"<4>{disk} has lost all of its keys. Registering this node again.", flush=True)
+    answers = [sg_persist(path, "--out", "--register-ignore", f"--param-sark={key:x}") for path in paths(disk)]
+    # Once it has found no key, multipathd no longer registers the paths that come back.
+    if name := text_of(BLOCK / Path(disk).resolve().name / "dm/name").strip():
+        ask("multipathd", "setprstatus", "map", name)
+    return None not in answers
 
-    Each call takes one step, and says whether the work is over. An agent's unfencing would reserve the disk at once,
-    and so fail the writes of the nodes that come later.
-    """
-    needs_key = is_fenced(disk)
-    keys = registered(disk)
-    if not needs_key or keys is None:
-        return needs_key is False
-    if key not in keys:
-        print(f"<4>{disk} has lost all of its keys. Registering this node again.", flush=True)
-        for path in paths(disk):
-            sg_persist(path, "--out", "--register-ignore", f"--param-sark={key:x}")
-        return False
+
+def reserve(disk: str, key: int) -> bool:
     if not is_reserved(disk):
         sg_persist(disk, "--out", "--reserve", f"--prout-type={RESERVATION_TYPE}", f"--param-rk={key:x}")
     return is_reserved(disk)

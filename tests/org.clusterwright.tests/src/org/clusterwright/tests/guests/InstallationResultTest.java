@@ -112,9 +112,16 @@ class InstallationResultTest {
 				+ "/var/log/libvirt/qemu/vm1.log. If its system is complete, shut it down and run: virsh undefine vm1");
 	}
 
-	@Test
-	void anImportedSystemNeedNotWrite() {
+	@ParameterizedTest
+	@ValueSource(strings = { "import", "pxe  flag \"--livecd\"" })
+	void aSystemThatIsThereNeedNotWrite(String source) {
 		node.with("INSTALLER", ":");
-		assertTrue(provision(GUEST.replace("pxe", "import") + "vm vm1").assertOk().output().contains(HANDED_OVER));
+		assertTrue(provision(GUEST.replace("pxe", source) + "vm vm1").assertOk().output().contains(HANDED_OVER));
+	}
+
+	@Test
+	void anOldLibvirtGivesNoReason() {
+		node.program("virsh", "[ $1 != dominfo ] && [ $2 != --reason ] && echo shut off");
+		assertTrue(provision(GUEST + "vm vm1").assertOk().output().contains("Not checked: why the guest has stopped"));
 	}
 }

@@ -49,6 +49,8 @@ class FenceWatchdogTest {
 			            os.remove(done)
 			            print(done, "at", second)
 			    clock[0] += 1
+			with program.suppress(ChildProcessError):
+			    os.wait()
 			""";
 	private static final String SG_PERSIST = """
 			#!/bin/sh
@@ -79,13 +81,17 @@ class FenceWatchdogTest {
 		write("run/cluster/mpath.devices", "/dev/null\t1\n");
 		write("proc/1/comm", "");
 		write("reservation", "");
-		fenceDisks("/dev/zero,/dev/null");
+		fenceDisks("fence_mpath", "/dev/zero,/dev/null");
 		write("bin/sg_persist", SG_PERSIST);
 		write("bin/crm_node", "#!/bin/sh\nread -r members < members\necho \"$members\"\n");
 	}
 
-	private void fenceDisks(String devices) throws IOException {
-		write("bin/cibadmin", "#!/bin/sh\necho '<nvpair name=\"devices\" value=\"" + devices + "\"/>'\n");
+	private void fenceDisks(String agent, String devices) throws IOException {
+		write("bin/cibadmin", """
+				#!/bin/sh
+				echo '<resources><primitive id="keys" type="%s"><instance_attributes>
+				<nvpair name="devices" value="%s"/></instance_attributes></primitive></resources>'
+				""".formatted(agent, devices));
 	}
 
 	private String watch(String seconds) {
@@ -124,16 +130,30 @@ class FenceWatchdogTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			1,2/a,b  /a,b*5  2/a,b*6   1,2/a,b*25 | register at 11, reserve at 21
-			1,2/a,b  /a,b*5  2/a,b*16  1,2/a,b*25 | register at 11, register at 21, reserve at 31
+			1,2/a,b  /a,b*5   2/a,b*6    1,2/a,b*25 | register at 11, register at 21, reserve at 21
+			1,2/a,b  /a,b*5   2/a,b*16   1,2/a,b*25 | register at 11, register at 21, register at 31, reserve at 31
+			1,2/a,b  /a,b*11  1/a,b*2    1/a*20     | register at 11, register at 14, reserve at 14
 			""")
-	void forgottenKeysAreRegisteredLongBeforeTheDiskIsReserved(String seconds, String expected) {
+	void forgottenKeysAreRegisteredBeforeTheDiskIsReserved(String seconds, String expected) {
 		assertEquals(expected, watch(seconds));
 	}
 
 	@Test
-	void aReleasedDiskIsLeftAlone() throws IOException {
-		fenceDisks("/dev/null2");
+	void aNodeThatHasMissedTheRepairDoesNotRegister() throws IOException {
+		write("reservation", "  Key=0x2\n");
+		assertEquals("reset at 11", watch("1,2/a,b /a,b 2/a,b*25"));
+	}
+
+	@Test
+	void aPathThatTakesNoKeyHoldsUpTheReservation() throws IOException {
+		write("bin/sg_persist", SG_PERSIST.replace(": > register; exit 0", "exit 99"));
+		assertEquals("", watch("1,2/a,b /a,b*11 1,2/a,b*25"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "fence_mpath, /dev/null2", "fence_sbd, /dev/null" })
+	void aReleasedDiskIsLeftAlone(String agent, String devices) throws IOException {
+		fenceDisks(agent, devices);
 		assertEquals("", watch("1,2/a,b /a,b*25 /a"));
 	}
 
@@ -147,7 +167,9 @@ class FenceWatchdogTest {
 		write("run/cluster/mpath.devices", "");
 		write("run/cluster.key", "00000001\n");
 		write("run/cluster.dev", "/dev/null\n");
+		write("bin/crm_resource", "#!/bin/sh\necho \"$*\" > refreshed\n");
 		assertEquals(expected, watch(seconds));
+		assertEquals(expected.contains("free"), Files.exists(folder.resolve("refreshed")));
 	}
 
 	@ParameterizedTest

@@ -75,10 +75,11 @@ class IscsiLoginTest {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			1 2 | connect       | 0 | ''
-			1   | connect       | 1 | a path to them is missing: 10.0.0.2:3260: authorization failure
-			1   | connect --any | 0 | ''
-			''  | connect --any | 1 | disk did not appear: 10.0.0.1:3260: authorization failure
+			1 2 | connect         | 0 | ''
+			1   | connect         | 1 | 10.0.0.2:3260: authorization failure
+			1   | connect --disks | 0 | ''
+			1   | connect --any   | 0 | ''
+			''  | connect --any   | 1 | disk did not appear: 10.0.0.1:3260: authorization failure
 			""")
 	void aChangeNeedsEveryPortalAndABootOnlyOne(String admitted, String words, int exit, String said) {
 		Tool.Result result = run(admitted, words);

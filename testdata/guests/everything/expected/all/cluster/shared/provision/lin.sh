@@ -15,8 +15,9 @@ give_up() {
 }
 # libvirt also reports a guest that has crashed or was destroyed as shut off, so only the reason tells them apart.
 must_be_sound() {
-	state=$(virsh domstate --reason "$1")
+	state=$(virsh domstate --reason "$1" 2>/dev/null) || state=$(virsh domstate "$1")
 	case $state in
+	'shut off') say 'Not checked: why the guest has stopped. This libvirt does not say.' ;;
 	'shut off (shutdown)'* | running*) ;;
 	*) give_up "$1 is $state; see /var/log/libvirt/qemu/$1.log" ;;
 	esac
