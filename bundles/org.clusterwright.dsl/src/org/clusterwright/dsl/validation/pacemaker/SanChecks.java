@@ -81,8 +81,8 @@ public class SanChecks extends ResultChecks {
 		}
 		if (one.agent().has("key", "generated")
 				&& one.disks().stream().anyMatch(disk -> DeviceNames.mapName(disk).isPresent())) {
-			unsound(one, Severity.WARNING, "may be unable to fence while a path is down, and may briefly remove its own "
-					+ "key from a path, as on Debian 13. For multipath disks, use fence_mpath");
+			unsound(one, Severity.WARNING, "may be unable to fence while a path is down, and may briefly remove its "
+					+ "own key from a path, as on Debian 13. For multipath disks, use fence_mpath");
 		}
 	}
 
