@@ -62,10 +62,15 @@ class TemplateDesignsTest {
 	@ParameterizedTest
 	@EnumSource
 	void newWarnsExactlyWhereTheManualHasNoRun(Template template) {
-		List<String[]> rows = Designs.read("docs/reference/tested.md").lines()
+		assertWarnsExactlyWithoutARun(template, "docs/develop/test-results.md");
+		assertWarnsExactlyWithoutARun(template, "docs/reference/tested.md");
+	}
+
+	private static void assertWarnsExactlyWithoutARun(Template template, String page) {
+		List<String[]> rows = Designs.read(page).lines()
 				.dropWhile(line -> !line.startsWith("| Template")).takeWhile(line -> line.startsWith("|"))
 				.map(line -> line.split("\\|")).filter(cells -> cells[1].contains("`" + template.id() + "`")).toList();
-		assertEquals(template == Template.SERVICE, rows.isEmpty(), "only this one has not run on machines");
+		assertEquals(template == Template.SERVICE, rows.isEmpty(), page + ": only this one has not run on machines");
 		for (StackName stack : StackName.withSystem()) {
 			List<String[]> runs = rows.stream().filter(cells -> cells[2].contains("`" + stack + "`")).toList();
 			boolean isShared = runs.stream().anyMatch(cells -> cells[3].contains("shared LUN"));
@@ -78,7 +83,7 @@ class TemplateDesignsTest {
 						.map(cells -> cells[2].contains("stand-in") ? ".* has run on a stand-in .*" : "")
 						.orElse(".* has not been tested .*");
 				String line = design.untested().orElse("");
-				assertTrue(line.matches(expected), stack + " " + version + " " + line);
+				assertTrue(line.matches(expected), page + ": " + stack + " " + version + " " + line);
 			}
 		}
 	}
