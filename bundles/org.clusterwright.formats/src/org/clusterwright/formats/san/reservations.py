@@ -3,7 +3,8 @@
 
   watch [SECONDS]  be the watchdog: reset this node once its key is gone. Also reset it once no disk has answered
                    for so long, if it has lost sight of another node meanwhile and so may have been fenced.
-                   If a disk loses all keys, register and reserve it again.
+                   If a disk loses all keys, register and reserve it again. Keep a fenced node that wakes up out of
+                   the cluster for as long as it needs to reset itself.
   check DISK...    fail unless each disk is reserved, and has this node's key
   release DISK... [--keep DISK...]
                    remove all keys and the reservation from disks that are no longer fenced
@@ -42,6 +43,22 @@ REPAIR_SECONDS = 10.0
 # Write exclusive, registrants only: the type that both agents use.
 RESERVATION_TYPE = 5
 UNIT_ATTENTION = 6
+# A watchdog needs some 4 s to log in again and miss its key. A node that starts alone waits 20 s before it fences.
+HOLD_SECONDS = 10
+HOLD_TABLE = "table inet clusterwright_fenced"
+# The first datagram of a fenced node starts its time. One that has refused a datagram runs no corosync, and may pass.
+HOLD_RULES = """
+set heard_{ip} {{ type {kind}; flags dynamic; }}
+set held_{ip} {{ type {kind}; flags dynamic, timeout; timeout {seconds}s; }}
+chain hold_{ip} {{
+    type filter hook input priority -10;
+    {ip} saddr {{ {nodes} }} {icmp} type destination-unreachable {icmp} code port-unreachable \
+        add @heard_{ip} {{ {ip} saddr }}
+    {ip} saddr {{ {nodes} }} {ip} saddr != @heard_{ip} meta l4proto udp \
+        add @heard_{ip} {{ {ip} saddr }} add @held_{ip} {{ {ip} saddr }}
+    {ip} saddr @held_{ip} meta l4proto udp drop
+}}
+"""
 
 
 def text_of(file: Path) -> str:
@@ -136,6 +153,29 @@ def ask(*command: str) -> Optional[list[str]]:
     return [] if done.returncode else done.stdout.split()
 
 
+def absent_addresses() -> list[str]:
+    """Those of the nodes that have left the cluster."""
+    listing = " ".join(ask("corosync-cmapctl", "runtime.members.") or [])
+    absent = re.findall(r"members\.(\d+)\.status \(str\) = left", listing)
+    return [address for node, links in re.findall(r"members\.(\d+)\.ip \(str\) =((?: r\(\d+\) ip\(\S*\))+)", listing)
+            if node in absent for address in re.findall(r"ip\(([\da-f.:]+)\)", links)]
+
+
+def hold_off(addresses: list[str]) -> bool:
+    """A node that wakes from a hang would rejoin before it misses its key, and report its old services as running.
+
+    Pacemaker would then stop them on the node that has taken them over.
+    """
+    rules = ""
+    for ip, kind, icmp, mark in ("ip", "ipv4_addr", "icmp", "."), ("ip6", "ipv6_addr", "icmpv6", ":"):
+        if nodes := ", ".join(address for address in addresses if mark in address):
+            rules += HOLD_RULES.format(ip=ip, kind=kind, icmp=icmp, nodes=nodes, seconds=HOLD_SECONDS)
+    is_done = bool(ask("nft", "--echo", f"add {HOLD_TABLE}; delete {HOLD_TABLE}; {HOLD_TABLE} {{{rules}}}"))
+    print(f"<5>If {' or '.join(addresses)} wakes up, it is kept out for {HOLD_SECONDS} s." if is_done else
+          "<4>nft has failed, so services may restart if the fenced node wakes up.", flush=True)
+    return is_done
+
+
 class Watchdog:
     def __init__(self, patience: float) -> None:
         self.patience = patience
@@ -150,6 +190,9 @@ class Watchdog:
         self.is_blind = False
         self.members: set[str] = set()
         self.members_read = -MEMBERS_SECONDS
+        # All nodes' keys, as of its last look that found its own.
+        self.keys: set[int] = set()
+        self.is_holding = False
 
     def find_key(self) -> str:
         """Is "there" at the first disk that has it, or else "gone" or "unknown". The disks take turns as the first."""
@@ -168,6 +211,7 @@ class Watchdog:
             self.is_blind = False
             if pair[1] in keys:
                 self.seen.add(pair)
+                self.note_keys(keys)
                 return "there"
             if pair in self.seen and keys:
                 state = "gone"
@@ -176,11 +220,18 @@ class Watchdog:
                 self.forgotten[pair] = self.answered + REPAIR_SECONDS
         return state
 
+    def note_keys(self, keys: set[int]) -> None:
+        if self.keys - keys and (addresses := absent_addresses()):
+            self.is_holding |= hold_off(addresses)
+        self.keys = keys
+
     def note_members(self) -> None:
         if time.monotonic() - self.members_read >= MEMBERS_SECONDS:
             members = ask("crm_node", "--partition")
             self.members_read = time.monotonic()
             self.members = set(members or [])
+            if self.is_holding and members and not absent_addresses():
+                self.is_holding = ask("nft", f"delete {HOLD_TABLE}") is None
 
     def is_cut_off(self) -> bool:
         """Whether it has lost a member since it last saw its key. Pacemaker also ends when it hears of its fencing."""
@@ -238,7 +289,7 @@ class Watchdog:
             began = time.monotonic()
             if reason := self.look():
                 reset(reason)
-            # A node that wakes from a hang must find out before the others see it again, and unfence it.
+            # A node that wakes from a hang must find out before the others let it in again.
             time.sleep(PAUSE_SECONDS if self.answered >= began and not self.lost else CONFIRM_SECONDS)
 
 

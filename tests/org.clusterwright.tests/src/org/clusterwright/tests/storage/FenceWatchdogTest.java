@@ -2,6 +2,7 @@ package org.clusterwright.tests.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 
 import org.clusterwright.formats.san.ReservationFiles;
 import org.clusterwright.model.text.DataLines;
+import org.clusterwright.tests.Designs;
 import org.clusterwright.tests.StartsPrograms;
 import org.clusterwright.tests.Tool;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +46,7 @@ class FenceWatchdogTest {
 			        break
 			    if could_fence != os.path.exists("run/cluster.key"):
 			        print("restrain at" if could_fence else "free at", second)
-			    for done in "register", "reserve":
+			    for done in "register", "reserve", "hold", "admit":
 			        if os.path.exists(done):
 			            os.remove(done)
 			            print(done, "at", second)
@@ -66,6 +68,46 @@ class FenceWatchdogTest {
 			for key in $keys; do echo "    0x$key"; done
 			""";
 
+	/** The second node has two links, and has left unless it is among the members. */
+	private static final String CMAPCTL = """
+			#!/bin/sh
+			grep -q b members && status=joined || status=left
+			cat <<END
+			runtime.members.1.ip (str) = r(0) ip(127.0.0.3) r(1) ip(fd00::3)\s
+			runtime.members.1.status (str) = joined
+			runtime.members.2.config_version (u64) = 0
+			runtime.members.2.ip (str) = r(0) ip(127.0.0.2) r(1) ip(fd00::2)\s
+			runtime.members.2.join_count (u32) = 1
+			runtime.members.2.status (str) = $status
+			END
+			""";
+	private static final String DATAGRAMS = """
+			import fcntl, socket, struct, time, program
+			program.HOLD_SECONDS = 1
+			own = socket.socket(type=socket.SOCK_DGRAM)
+			SET_FLAGS, UP = 0x8914, 1
+			fcntl.ioctl(own, SET_FLAGS, struct.pack("16sH22x", b"lo", UP))
+			own.bind(("127.0.0.1", 5405))
+			own.settimeout(2)
+			def send(what, address):
+			    with socket.socket(type=socket.SOCK_DGRAM) as other:
+			        other.bind((address, 0))
+			        other.sendto(b"token", own.getsockname())
+			    try:
+			        own.recv(9)
+			        print(what, "passes")
+			    except TimeoutError:
+			        print(what, "is dropped")
+			program.hold_off(program.absent_addresses())
+			send("a member", "127.0.0.3")
+			time.sleep(1.5)
+			send("the woken node", "127.0.0.2")
+			send("later it", "127.0.0.2")
+			program.hold_off(program.absent_addresses())
+			own.sendto(b"ping", ("127.0.0.2", 5405))
+			send("the rebooted node", "127.0.0.2")
+			""";
+
 	@TempDir
 	Path folder;
 
@@ -83,6 +125,7 @@ class FenceWatchdogTest {
 		write("reservation", "");
 		fenceDisks("fence_mpath", "/dev/zero,/dev/null");
 		write("bin/sg_persist", SG_PERSIST);
+		write("bin/corosync-cmapctl", "#!/bin/sh\n");
 		write("bin/crm_node", "#!/bin/sh\nread -r members < members\necho \"$members\"\n");
 	}
 
@@ -104,9 +147,12 @@ class FenceWatchdogTest {
 	}
 
 	private String python(List<String> words) {
+		return run(Stream.concat(Stream.of("python3", "-B"), words.stream()).toList());
+	}
+
+	private String run(List<String> command) {
 		return Tool.run(folder, Map.of("PATH", folder.resolve("bin") + ":" + System.getenv("PATH")), "",
-				Stream.concat(Stream.of("python3", "-B"), words.stream()).toArray(String[]::new)).assertOk().output()
-				.strip();
+				command.toArray(String[]::new)).assertOk().output().strip();
 	}
 
 	@ParameterizedTest
@@ -136,6 +182,33 @@ class FenceWatchdogTest {
 			""")
 	void forgottenKeysAreRegisteredBeforeTheDiskIsReserved(String seconds, String expected) {
 		assertEquals(expected, watch(seconds));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			1,2/a,b  1,2/a*2  1/a*12  1,2/a,b*10 | hold at 3, admit at 20
+			1,2/a,b  1,2/a*25                    | ''
+			1,2/a,b  1/a,b*3  1,2/a,b            | ''
+			""")
+	void onlyAnAbsentNodeWhoseKeyIsGoneIsHeldOff(String seconds, String expected) throws IOException {
+		write("bin/corosync-cmapctl", CMAPCTL);
+		write("bin/nft", "#!/bin/sh\ncase $1 in delete*) : > admit ;; *) echo \"$2\" | tee hold ;; esac\n");
+		assertEquals(expected, watch(seconds));
+	}
+
+	@Test
+	void theRealFirewallHoldsOffAWokenNodeButNotARebootedOne() throws IOException {
+		Path unpacked = Designs.root().resolve(".build/oracles/usr");
+		Tool.file(unpacked.resolve("sbin/nft"));
+		assumeTrue(Tool.run(folder, "unshare", "--net", "true").exit() == 0, "needs a network namespace");
+		write("members", "a\n");
+		write("bin/corosync-cmapctl", CMAPCTL);
+		write("bin/nft", "#!/bin/sh\nLD_LIBRARY_PATH='%s' exec '%s' \"$@\"\n"
+				.formatted(unpacked.resolve("lib/x86_64-linux-gnu"), unpacked.resolve("sbin/nft")));
+		String notice = "<5>If 127.0.0.2 or fd00::2 wakes up, it is kept out for 1 s.";
+		assertEquals(List.of(notice, "a member passes", "the woken node is dropped", "later it passes", notice,
+				"the rebooted node passes"), run(List.of("unshare", "--net", "python3", "-B", "-c", DATAGRAMS)).lines()
+						.toList());
 	}
 
 	@Test
