@@ -176,23 +176,47 @@ def hold_off(addresses: list[str]) -> bool:
     return is_done
 
 
+class Gate:
+    """Holds off the absent nodes once for each key that is removed. Doing it again would start their time anew."""
+
+    def __init__(self) -> None:
+        self.keys: dict[str, set[int]] = {}
+        self.removed: set[int] = set()
+        # The removed keys whose nodes have yet to leave the cluster.
+        self.pending: set[int] = set()
+        self.is_holding = False
+
+    def note(self, disk: str, keys: set[int]) -> None:
+        before, self.keys[disk] = self.keys.get(disk, keys), keys
+        self.pending = (self.pending | (before - keys - self.removed)) - (keys - before)
+        self.removed = (self.removed | self.pending) - (keys - before)
+        if self.pending and (addresses := absent_addresses()):
+            self.pending.clear()
+            self.is_holding |= hold_off(addresses)
+
+    def tidy(self) -> None:
+        if self.is_holding and not absent_addresses():
+            self.is_holding = ask("nft", f"delete {HOLD_TABLE}") is None
+
+
 class Watchdog:
     def __init__(self, patience: float) -> None:
         self.patience = patience
         # A key that was gone before the cluster started here is no reason: the node has yet to be unfenced.
         self.seen: set[tuple[str, int]] = set()
         self.answered = time.monotonic()
+        # When its last look ended.
+        self.rested = self.answered
         self.rounds = 0
         # Since when its key is missing beside those of others.
         self.lost: Optional[float] = None
+        self.grace = CONFIRM_SECONDS
+        self.gate = Gate()
         # When each disk that has lost all keys is next worked on.
         self.forgotten: dict[tuple[str, int], float] = {}
         self.is_blind = False
         self.members: set[str] = set()
         self.members_read = -MEMBERS_SECONDS
-        # All nodes' keys, as of its last look that found its own.
-        self.keys: set[int] = set()
-        self.is_holding = False
 
     def find_key(self) -> str:
         """Is "there" at the first disk that has it, or else "gone" or "unknown". The disks take turns as the first."""
@@ -211,7 +235,7 @@ class Watchdog:
             self.is_blind = False
             if pair[1] in keys:
                 self.seen.add(pair)
-                self.note_keys(keys)
+                self.gate.note(pair[0], keys)
                 return "there"
             if pair in self.seen and keys:
                 state = "gone"
@@ -220,18 +244,13 @@ class Watchdog:
                 self.forgotten[pair] = self.answered + REPAIR_SECONDS
         return state
 
-    def note_keys(self, keys: set[int]) -> None:
-        if self.keys - keys and (addresses := absent_addresses()):
-            self.is_holding |= hold_off(addresses)
-        self.keys = keys
-
     def note_members(self) -> None:
         if time.monotonic() - self.members_read >= MEMBERS_SECONDS:
             members = ask("crm_node", "--partition")
             self.members_read = time.monotonic()
             self.members = set(members or [])
-            if self.is_holding and members and not absent_addresses():
-                self.is_holding = ask("nft", f"delete {HOLD_TABLE}") is None
+            if members:
+                self.gate.tidy()
 
     def is_cut_off(self) -> bool:
         """Whether it has lost a member since it last saw its key. Pacemaker also ends when it hears of its fencing."""
@@ -240,13 +259,20 @@ class Watchdog:
 
     def look(self) -> str:
         """Why the node must be reset, or nothing."""
+        reason = self.judge()
+        self.rested = time.monotonic()
+        return reason
+
+    def judge(self) -> str:
         was_blind = self.is_blind
         state = self.find_key()
         now = time.monotonic()
         if state == "gone":
-            self.lost = self.lost or now
-            # Its own agent cannot have removed the key while no disk answered, but it may be about to bring it back.
-            is_sure = was_blind or now - self.lost >= (AGENT_SECONDS if running_agents() else CONFIRM_SECONDS)
+            if not self.lost:
+                # An agent that starts later has not removed the key, and would bring it back.
+                self.lost, self.grace = now, AGENT_SECONDS if running_agents() else CONFIRM_SECONDS
+            # Nor has it while no disk answered, or while this node hung.
+            is_sure = was_blind or now - self.rested > PAUSE_SECONDS + QUERY_SECONDS or now - self.lost >= self.grace
             return "this node is fenced: its key is gone" if is_sure else ""
         self.lost = None
         if state == "there":
@@ -277,6 +303,9 @@ class Watchdog:
             if devices is not None and not any(disk in disks or not disks for disks in devices.values()):
                 del self.forgotten[disk, key]
             elif devices is None or keys is None:
+                continue
+            elif keys and key not in keys and (disk, key) in self.seen:
+                # It has been fenced since it looked, as the next look will find.
                 continue
             elif key not in keys and not has_key and is_reserved(disk):
                 return "the others have reserved the disks again without this node"

@@ -36,6 +36,9 @@ class FenceWatchdogTest {
 			program.print = lambda *_, **__: None
 			watchdog = program.Watchdog(20)
 			for second, word in enumerate(sys.argv[1:]):
+			    if word == "hang":
+			        clock[0] += 30
+			        continue
 			    keys, members, agent = (word + "/").split("/")[:3]
 			    for name, text in ("keys", keys), ("members", members), ("proc/1/comm", agent and "fence_scsi"):
 			        with open(name, "w") as file:
@@ -63,6 +66,7 @@ class FenceWatchdogTest {
 			*--read-reservation*) cat reservation; exit 0 ;;
 			esac
 			read -r keys < keys
+			case "$*" in *zero) [ ! -e other-keys ] || read -r keys < other-keys ;; esac
 			[ "$keys" != silent ] || exit 99
 			echo "  PR generation=0x4, registered reservation keys follow:"
 			for key in $keys; do echo "    0x$key"; done
@@ -161,6 +165,8 @@ class FenceWatchdogTest {
 			not yet unfenced           | 2/a,b*3     1,2/a,b                 | ''
 			fencing the other          | 1,2/a,b     2/a/agent*4    1/a      | ''
 			fenced while fencing       | 1,2/a,b     2/a/agent*9             | reset at 6
+			its agent starts too late  | 1,2/a,b     2/a     2/a/agent*9     | reset at 2
+			it wakes up, and fences    | 1,2/a,b     hang    2/a/agent*9     | reset at 2
 			a moment without its key   | 1,2/a,b     2/a,b   1,2/a,b  2/a,b  | ''
 			the array is down          | 1,2/a,b     silent/a,b*25           | ''
 			cut off from everything    | 1,2/a,b     silent/a*25             | reset at 21
@@ -187,13 +193,36 @@ class FenceWatchdogTest {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			1,2/a,b  1,2/a*2  1/a*12  1,2/a,b*10 | hold at 3, admit at 20
+			1,2/a,b  1/a,b*2  1/a*3              | hold at 3
+			1,2/a,b  1/a      1,2/a,b  1/a       | hold at 1, hold at 3
 			1,2/a,b  1,2/a*25                    | ''
 			1,2/a,b  1/a,b*3  1,2/a,b            | ''
 			""")
 	void onlyAnAbsentNodeWhoseKeyIsGoneIsHeldOff(String seconds, String expected) throws IOException {
+		recordHolds();
+		assertEquals(expected, watch(seconds));
+	}
+
+	private void recordHolds() throws IOException {
 		write("bin/corosync-cmapctl", CMAPCTL);
 		write("bin/nft", "#!/bin/sh\ncase $1 in delete*) : > admit ;; *) echo \"$2\" | tee hold ;; esac\n");
-		assertEquals(expected, watch(seconds));
+	}
+
+	@Test
+	void severalDisksHoldOffANodeOnlyOnce() throws IOException {
+		recordHolds();
+		write("run/cluster/mpath.devices", "/dev/null\t1\n/dev/zero\t1\n");
+		assertEquals("hold at 2", watch("1,2/a,b*2 1/a*6"));
+		write("other-keys", "1\n");
+		assertEquals("", watch("1,2/a*8"));
+	}
+
+	@Test
+	void aRepairDoesNotUndoAFencing() throws IOException {
+		// The other node fences this one while it asks for the devices.
+		write("bin/cibadmin",
+				Files.readString(folder.resolve("bin/cibadmin")) + "grep -q b members || echo 2 > keys\n");
+		assertEquals("register at 11", watch("1,2/a,b /a,b*11 1,2/a,b 1,2/a"));
 	}
 
 	@Test
