@@ -23,7 +23,8 @@ FAULTS = {"session-lost", "path-lost", "disk-unreached", "device-unusable", "can
 def status(trial: Trial, *words: str) -> None:
     """Waits until status reports these faults of the shared disks, and no other."""
     def has_them() -> bool:
-        codes = {finding["code"] for finding in readiness.status(trial)["findings"]}
+        codes = {judgement["code"] for judgement in readiness.status(trial)["judgements"]}
+        trial.rack.note(f"status reports {', '.join(sorted(codes)) or 'no problem'}")
         return codes & FAULTS == set(words)
     trial.rack.clock.wait_until(has_them, 120, f"status reports {' and '.join(words) or 'no problem'}")
 
@@ -34,7 +35,7 @@ def path(trial: Trial) -> None:
     array = rack.machines[ARRAY]
     for portal in target.portals:
         prediction = predictions.predict(trial, f"{target.name}/{portal.address}")
-        expect(prediction["verdict"] == "degraded", f"what-if has predicted {prediction['verdict']}")
+        expect(prediction["outcome"] == "degraded", f"what-if has predicted {prediction['outcome']}")
         nic = next(nic for nic in array.hardware.nics if nic.name == portal.network)
         rack.note(f"the portal {portal.address} falls silent")
         array.set_carrier(nic, False)
@@ -48,6 +49,15 @@ def path(trial: Trial) -> None:
         expect_undisturbed(trial)
 
 
+def count_joins(trial: Trial) -> str:
+    """A fenced node that rejoins with its old state makes Pacemaker restart the services."""
+    return trial.rack.consoles[trial.other].run("corosync-cmapctl runtime.members. | grep join_count")
+
+
+def watchdog_log(trial: Trial, node: str) -> str:
+    return trial.rack.consoles[node].run("journalctl --quiet --unit clusterwright-fence-watchdog")
+
+
 def lose(trial: Trial, node: str, part: str, fail: Callable[[], None], wake: Callable[[], None]) -> None:
     """The array takes a node's key, and rejects its writes. The node then resets itself, and rejoins."""
     rack, target = trial.rack, trial.rack.design.targets[0]
@@ -59,6 +69,8 @@ def lose(trial: Trial, node: str, part: str, fail: Callable[[], None], wake: Cal
     probe = PROBE.format(disk=f"/dev/{lun.name}", block=lun.sectors * lun.sector_size // 4096 - 1)
     rack.consoles[node].run(f"systemd-run --quiet sh -c {shlex.quote(probe)}")
     start, boot = log.stat().st_size, rack.machines[node].boots
+    joins = count_joins(trial)
+    expect(initiator in storage_array.registered(rack.consoles[ARRAY]), f"the array has no key of {node} to lose")
     fail()
     rack.clock.wait_until(lambda: initiator not in storage_array.registered(rack.consoles[ARRAY]), TAKEOVER_SECONDS,
                           f"the array has no key of {node}")
@@ -68,6 +80,8 @@ def lose(trial: Trial, node: str, part: str, fail: Callable[[], None], wake: Cal
     trial.count_resets()
     expect(REJECTED in log.read_bytes()[start:], f"not checked: whether the array rejects the writes of {node}")
     expect(initiator not in storage_array.registered(rack.consoles[ARRAY]), f"{node} has got its key back by itself")
+    expect(count_joins(trial) == joins, f"{node} has rejoined the cluster before its reset")
+    expect("kept out" in watchdog_log(trial, trial.other), f"{trial.other} has not held off {node}")
     trial.attempt(lambda: predictions.compare(trial, prediction))
     trial.await_writes()
     trial.save_status("broken")
@@ -75,6 +89,7 @@ def lose(trial: Trial, node: str, part: str, fail: Callable[[], None], wake: Cal
 
 def rejoin(trial: Trial, node: str) -> None:
     trial.bring_back(node)
+    expect("its key is gone" in watchdog_log(trial, node), f"not checked: whether the watchdog has reset {node}")
     trial.cluster.await_health()
     status(trial)
     trial.applier.insist("plan", trial.applier.file, trial.folder)
@@ -107,15 +122,18 @@ def cut(trial: Trial) -> None:
 def keys(trial: Trial) -> None:
     """The array forgets all keys. No node resets itself, no write fails, and the disks are reserved again."""
     rack, target = trial.rack, trial.rack.design.targets[0]
-    rack.consoles[trial.active].run(shlex.join(["clusterwright-reservations", "release",
-                                                *(f"/dev/{lun.name}" for lun in target.luns)]))
+    disks = shlex.join(f"/dev/{lun.name}" for lun in target.luns)
+    rack.consoles[trial.active].run(f"clusterwright-reservations release {disks}")
+    expect(not storage_array.registered(rack.consoles[ARRAY]), "the array still has keys")
     rack.clock.wait_until(lambda: storage_array.registered(rack.consoles[ARRAY]) == set(target.initiators), 120,
                           "the array has the keys of all nodes again")
     rack.clock.sleep(WATCH_SECONDS)
-    rack.consoles[trial.active].run(shlex.join(["clusterwright-reservations", "check",
-                                                *(f"/dev/{lun.name}" for lun in target.luns)]))
+    for node in rack.nodes:
+        rack.consoles[node].run(f"clusterwright-reservations check {disks}")
     status(trial)
     trial.count_resets()
+    errors = trial.workload.writes.of("error")
+    expect(not errors, f"{len(errors)} writes have failed")
 
 
 def drill(trial: Trial) -> None:
