@@ -28,6 +28,8 @@ CLIENT_MIB = 512
 # The client has the nodes' image, but no use for their daemons.
 CLIENT_OPTIONS = [f"systemd.mask={unit}.service"
                   for unit in ("corosync", "pacemaker", "pcsd", "pcsd-ruby", "nfs-server", "postgresql", "firewalld")]
+# Under emulation, pcsd's ten workers take four minutes of each boot, and its polling never ends.
+FRUGAL_PCSD = ["systemd.setenv=PCSD_WORKER_COUNT=1", "systemd.setenv=PCSD_CHECK_INTERVAL_MS=1000"]
 # The NIC appears before the installer has written its stanza for ifupdown.
 START_NIC = "[ ! -d /etc/network ] || ifup --all --allow hotplug"
 T = TypeVar("T")
@@ -114,6 +116,7 @@ class Rack:
     def node_options(self) -> list[str]:
         # Under a stretched clock, only the kernel's own watchdog keeps the machine's time.
         options = ["modules_load=softdog"] if "sbd" in self.design.packages and self.clock.stretch > 1 else []
+        options += FRUGAL_PCSD if self.clock.stretch > 1 else []
         return options + (["systemd.mask=corosync-qnetd.service"] if self.design.arbiters else [])
 
     def hardware(self, node: Node, number: int) -> Hardware:
