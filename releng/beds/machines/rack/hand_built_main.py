@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import image as images
+from by_hand import run_script
 from clock import EMULATED_STRETCH, Clock, has_kvm
 from design import Design, Device, Disk, Network, Nic, Node, Resource
 from host import Failure, digest, say
@@ -19,7 +20,6 @@ from snapshots import hardware_digest, is_complete
 PACKAGES = ["--no-install-recommends", "corosync", "pacemaker", "pacemaker-cli-utils", "crmsh", "resource-agents",
             "fence-agents", "ipmitool", "drbd-utils"]
 DATA_DISK = Disk("disk/by-id/share", 64 << 11, 512, "none", False, "", [])
-BUILD_SECONDS = 900
 
 
 def hardware() -> Design:
@@ -32,17 +32,6 @@ def hardware() -> Design:
                   [DATA_DISK], [Device(f"nas{n}", f"10.20.0.11{n}", "sync", "")], []) for n in (1, 2)]
     login = Resource("bmc", "fence_ipmilan", {"username": "admin", "password": "calvin"}, "")
     return Design("nas", "debian12", PACKAGES, networks, nodes, [], [], [login], {}, [])
-
-
-def build(rack: Rack, script: str, logs: Path) -> None:
-    def call(function: str, name: str) -> None:
-        say(f"{name} runs {function}")
-        text = f"n={rack.nodes.index(name) + 1}\n{script}\nset -x\n{function} < /dev/null\n"
-        (logs / f"{name}-{function}.log").write_text(rack.consoles[name].run("sh", BUILD_SECONDS, text.encode()))
-
-    in_parallel(lambda name: call("each", name), rack.nodes)
-    call("first", rack.nodes[0])
-    rack.consoles[rack.nodes[0]].run("crm_resource --wait --timeout=300s", BUILD_SECONDS)
 
 
 def restore_built(rack: Rack, script: str, logs: Path) -> None:
@@ -59,7 +48,7 @@ def restore_built(rack: Rack, script: str, logs: Path) -> None:
         shutil.rmtree(built.parent, ignore_errors=True)
         built.mkdir(parents=True)
         restore(rack, blank)
-        build(rack, script, logs)
+        run_script(rack, script, logs)
         expect_unharmed(rack)
         say("saving a snapshot")
         rack.save(built)

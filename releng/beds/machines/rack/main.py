@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 
 import answers
+import by_hand
 import clients
 import design as designs
 import el_packages
@@ -53,6 +54,8 @@ def parse_arguments() -> argparse.Namespace:
                         help="a new or empty folder for the report and the logs (default: in .build/machines)")
     parser.add_argument("--list", action="store_true", help="only print the commands that the build would type")
     parser.add_argument("--by-apply", action="store_true", help="build with one apply instead of the runbook")
+    parser.add_argument("--by-hand", type=Path, metavar="SCRIPT",
+                        help="build with this script instead, and only check the import and the plan")
     parser.add_argument("--stock", action="store_true",
                         help="like --by-apply, but from a minimal Debian, through sudo and the design's own network")
     parser.add_argument("--harden", action="store_true", help="for EL: harden the blank nodes as CIS level 1 does")
@@ -89,6 +92,8 @@ def parse_arguments() -> argparse.Namespace:
         parser.error(f"the scenario {min(changing)} needs --change FILE")
     if missing := [file for file in arguments.drbd_module if not file.is_file()]:
         parser.error(f"{missing[0]} is not a file")
+    if arguments.by_hand and (named or arguments.by_apply or arguments.stock):
+        parser.error("--by-hand has its own way to build, and runs no scenario")
     if arguments.record_answers and arguments.stack:
         parser.error("--record-answers takes the stack from the design; leave out --stack")
     if arguments.output and arguments.output.exists() and any(arguments.output.iterdir()):
@@ -103,9 +108,7 @@ def print_commands(design: designs.Design) -> None:
                 print(f"{section.title}\t{','.join(targets(step, design.nodes[0].name))}\t{line}")
 
 
-def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applier: Applier,
-          arguments: argparse.Namespace) -> None:
-    (arguments.output / "build").mkdir()
+def restore_blank(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applier: Applier) -> None:
     if not is_complete(snapshots.blank):
         snapshots.clear(snapshots.blank)
         rack.install(snapshots.blank)
@@ -114,8 +117,14 @@ def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applie
         elif rack.design.carried:
             offline_site.finish_installation(rack, bool(workload.client_network()))
         rack.save(snapshots.blank)
-    snapshots.clear(snapshots.built)
     rack.restore(snapshots.blank)
+
+
+def build(rack: Rack, workload: workloads.Workload, snapshots: Snapshots, applier: Applier,
+          arguments: argparse.Namespace) -> None:
+    (arguments.output / "build").mkdir()
+    restore_blank(rack, workload, snapshots, applier)
+    snapshots.clear(snapshots.built)
     administrator = Administrator(rack, arguments.output / "build", applier.repeat)
     cluster = Cluster(rack)
     try:
@@ -176,6 +185,12 @@ def run_all(rack: Rack, workload: workloads.Workload, changes: list[Change], sit
     try:
         if arguments.rebuild:
             snapshots.clear(snapshots.blank)
+        if arguments.by_hand:
+            restore_blank(rack, workload, snapshots, applier)
+            by_hand.take_over(applier, arguments.by_hand, arguments.output / "takeover")
+            report.results.append(Result("takeover", "passed"))
+            report.resumes = applier.resumes
+            return report
         if not is_complete(snapshots.built):
             began = time.monotonic()
             try:
